@@ -26,12 +26,12 @@ test_results() {
     simlab list --reference "$scratch/reference"
     diff -r "$scratch/reference" results/reference || fail "results/reference is out of date: run .ci/run update-results"
     # One level of each protocol.
-    simlab bench models --method cpu --quick --out "$scratch/throughput" \
+    simlab bench models --quick --out "$scratch/throughput" \
         --model={linearizable,bounded-staleness,causal,eventual,quorum,serializable} >"$scratch/bench.log"
     for file in points.csv costs.csv capacity.csv bottlenecks.csv; do
         [ "$(wc -l <"$scratch/throughput/$file")" -ge 10 ] || fail "simlab bench models --quick wrote too few rows to $file"
         (expect_exit 1 grep -vxFf "results/throughput/$file" "$scratch/throughput/$file") ||
-            fail "results/throughput/$file is out of date: run simlab bench models --method cpu"
+            fail "results/throughput/$file is out of date: run simlab bench models"
     done
     simlab bench ycsb --quick --out "$scratch/throughput" >>"$scratch/bench.log"
     (expect_exit 1 grep -vxFf results/throughput/ycsb.csv "$scratch/throughput/ycsb.csv") ||

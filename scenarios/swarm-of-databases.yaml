@@ -26,7 +26,7 @@ workload:
 # Random faults rarely outlast a failover timer of 30 s, so every seed also isolates the first primary.
 faults: [{id: isolated, at: 15s, for: 45s, inject: partition, groups: [[us-a], [us-b, us-c]]}]
 
-swarm: {version: 2, faults: [crash, pause, partition, latency, "${fault}"], chance: 70%}
+swarm: {faults: [crash, pause, partition, latency, "${fault}"], chance: 70%}
 
 # An RDS failover that starts just before the faults heal can take 120 s.
 liveness: {heal-at: 115s, must-progress-within: 124s}

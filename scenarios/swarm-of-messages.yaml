@@ -60,7 +60,6 @@ workload:
     drain: 110s
 
 swarm:
-  version: 2
   at: 3s
   without: [lost-write, lying-fsync, fsync-error-then-clean, bit-rot, misdirected-write]
 

@@ -92,7 +92,6 @@ workload:
   - {name: users, clients: {lab: 2}, target: web, rate: 3/s, mix: {read: 100%}}
 
 swarm:
-  version: 2
   at: 3s
   without: [lost-write, lying-fsync, fsync-error-then-clean, bit-rot, misdirected-write]
 

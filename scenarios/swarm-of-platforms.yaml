@@ -87,7 +87,7 @@ components:
 workload:
   - {name: buyers, target: shop.web, clients: {eu: 2}, rate: 1/s, timeout: 1s, mix: {read: 100%}}
 
-swarm: {version: 2, at: 30s}
+swarm: {at: 30s}
 
 liveness: {heal-at: 3m, must-progress-within: 4m}
 

@@ -125,7 +125,6 @@ faults:
   - {id: bad-rule, at: 12s, for: 2s, inject: wrong-rule, component: outer, to: pages, refuse: 50%}
 
 swarm:
-  version: 2
   at: 3s
   without: [lost-write, lying-fsync, fsync-error-then-clean, bit-rot, misdirected-write]
 

@@ -37,7 +37,7 @@ workload:
     timeout: 1s
     retry: {max: 3, attempt-timeout: 250ms}
 
-swarm: {version: 2, at: 3s}
+swarm: {at: 3s}
 
 liveness: {heal-at: 30s, must-progress-within: 5s}
 

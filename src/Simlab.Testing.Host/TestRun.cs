@@ -70,13 +70,6 @@ internal sealed class TestRun(HostRequest request, TrialRunner runner)
             Warn(warning);
         }
 
-        if (onlySeed is null && Load(seeds.First()).Any(trial => trial.Cell.Options.Swarm is { Version: 1 }))
-        {
-            Warn(
-                "this test uses version 1 of the random faults. To find more bugs, give its swarm 'version: 4'."
-            );
-        }
-
         if (onlySeed is not null)
         {
             Warn($"{SeedVariable} is set, so this test ran only seed {onlySeed}. Unset it to run all seeds.");

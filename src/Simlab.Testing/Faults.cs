@@ -9,27 +9,24 @@ public sealed class Faults
 
     internal Faults(Lab lab) => _lab = lab;
 
-    /// <summary>
-    /// Adds random faults with version 1 of the draw, which enables each kind in about 60% of the seeds. Version 4
-    /// finds more bugs.
-    /// </summary>
-    /// <param name="until">The time at which all faults end, including those that were added by other methods.</param>
-    /// <param name="kinds">
-    /// The fault kinds to choose from. Default: partition, crash, pause, latency and packet-loss.
-    /// </param>
-    public void Swarm(TimeSpan until, params string[] kinds) => Swarm(until, version: 1, kinds);
-
     /// <summary>Adds random faults that differ for each seed.</summary>
     /// <param name="until">The time at which all faults end, including those that were added by other methods.</param>
-    /// <param name="version">
-    /// The version of the random draw, 1 to 4. Use 4 in new tests. A seed gives the same faults for as long as the
-    /// version stays the same.
-    /// </param>
     /// <param name="kinds">
     /// The fault kinds to choose from. Default: partition, crash, pause, latency and packet-loss.
     /// </param>
+    public void Swarm(TimeSpan until, params string[] kinds) =>
+        _lab.Declare(scenario => scenario.SetSwarm(until, kinds.Length == 0 ? DefaultKinds : kinds));
+
+    /// <summary>Does the same as the overload without <paramref name="version"/>, which must be 4.</summary>
     public void Swarm(TimeSpan until, int version, params string[] kinds) =>
-        _lab.Declare(scenario => scenario.SetSwarm(until, version, kinds.Length == 0 ? DefaultKinds : kinds));
+        Swarm(
+            until,
+            version == 4
+                ? kinds
+                : throw new SimulationException(
+                    $"Version {version} of the random faults is gone. Remove the argument."
+                )
+        );
 
     /// <summary>Drops all packets between two groups of nodes. Nodes in neither group reach both.</summary>
     /// <param name="one">The nodes on one side.</param>

@@ -71,14 +71,8 @@ internal sealed class ScenarioBuilder(DelegateReference body)
         );
     }
 
-    public void SetSwarm(TimeSpan until, int version, IEnumerable<string> kinds)
+    public void SetSwarm(TimeSpan until, IEnumerable<string> kinds)
     {
-        string draw = version switch
-        {
-            1 => "chance: 60%",
-            >= 2 and <= 4 => $"version: {version}",
-            _ => throw new SimulationException($"A swarm has no version {version}. Pass version: 4."),
-        };
         _swarmEnd = until;
         CheckSwarmEnd();
         _swarm =
@@ -86,7 +80,7 @@ internal sealed class ScenarioBuilder(DelegateReference body)
                 ? throw new SimulationException(
                     "A test has only one swarm. Pass all fault kinds in one call."
                 )
-                : $"swarm: {{at: {BodyProtocol.StartSeconds}s, {draw}, faults: {List(kinds)}}}\n"
+                : $"swarm: {{at: {BodyProtocol.StartSeconds}s, faults: {List(kinds)}}}\n"
                     + $"liveness: {{heal-at: {Format(until)}, must-progress-within: 1ms}}\n";
     }
 

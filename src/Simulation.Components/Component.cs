@@ -123,9 +123,6 @@ public sealed record Component(
     /// <summary>Whether a transaction that writes a record must also write its index rows.</summary>
     internal bool HasIndexRows { get; init; }
 
-    /// <summary>The transactional database behind the replicas, if they are its key-value frontends.</summary>
-    internal Component? WithoutFrontends { get; init; }
-
     /// <summary>Whether a failover can roll back committed transactions.</summary>
     internal bool CanRollBackCommits { get; init; }
 

@@ -21,9 +21,7 @@ internal static class FaultTargets
         )
         {
             Applications = component.Applications,
-            Routers = component.HasRouters
-                ? [.. component.Replicas, .. component.WithoutFrontends?.Replicas ?? []]
-                : [],
+            Routers = component.HasRouters ? component.Replicas : [],
             IsReplicaPerProcess = component.IsService,
             AddsServiceTime = component.AddsServiceTime,
         }.Install(world, component.Name);

@@ -1,7 +1,7 @@
 namespace Simulation.Components;
 
 /// <summary>
-/// Lists the values that version 2 of a swarm may give to an option that the scenario leaves out. A correct design
+/// Lists the values that a swarm may give to an option that the scenario leaves out. A correct design
 /// must keep its guarantees with each of them.
 /// </summary>
 /// <param name="values">The values in scenario syntax. Changing them changes the runs of existing seeds.</param>

@@ -158,7 +158,7 @@ if (args is ["search" or "controls", ..])
     );
     if (args[0] == "search")
     {
-        string[] searches = List("--searches") is [_, ..] chosen ? chosen : ["v1", "v4"];
+        string[] searches = List("--searches") is [_, ..] chosen ? chosen : ["seeds", "guided"];
         string table = SearchCommand.Run(
             bugs,
             [.. searches.Select(name => Enum.Parse<SearchKind>(name, ignoreCase: true))],
@@ -177,7 +177,6 @@ if (args is ["search" or "controls", ..])
         List("--files") is [_, ..] files
             ? files.Select(path => (Path.GetFileNameWithoutExtension(path), File.ReadAllText(path)))
             : bugs.Where(bug => bug.Control is not null).Select(bug => (bug.Name, bug.Control!)),
-        args.Contains("--compare", StringComparer.Ordinal) ? [3, 4] : [4],
         Option("--first-seed", 1),
         limit
     );

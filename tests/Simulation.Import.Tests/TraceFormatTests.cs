@@ -107,6 +107,21 @@ public sealed class TraceFormatTests : ImportTestBase
         Assert.Equal([3 * Millisecond], Service(system, "web").Endpoints[0].ServiceTime.Value);
     }
 
+    [Fact]
+    public void A_gzip_file_that_was_cut_between_two_lines_is_reported_as_truncated()
+    {
+        string[] lines = Otlp(Traces).Split('\n');
+        using MemoryStream packed = new();
+        using StreamWriter writer = new(new GZipStream(packed, CompressionLevel.Fastest));
+        writer.Write(string.Concat(lines[..180].Select(line => line + "\n")));
+        writer.Flush();
+        File.WriteAllBytes(Path.Combine(Folder, "t.json.gz"), packed.ToArray());
+
+        ImportedSystem system = Import(new() { Paths = [Folder] });
+
+        Assert.Equal((180, 1), (system.Input.Spans, system.Log.Counts[Irregularity.TruncatedFiles]));
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("\n")]

@@ -9,7 +9,7 @@ using Simulation.Testing;
 
 namespace Simulation.Stores.Tests;
 
-/// <summary>Tests version 4 of the swarm's draw, and the labels of the failures that a design allows.</summary>
+/// <summary>Tests the swarm's chases, and the labels of the failures that a design allows.</summary>
 public sealed class ChasingSwarmTests
 {
     private const string Raft = "kind: kv-store, protocol: raft";
@@ -22,22 +22,29 @@ public sealed class ChasingSwarmTests
         new(["commit-earlier-terms", "forget-vote"], [1, 101, 201, 301, 401]);
 
     [Fact]
-    public void About_half_of_the_seeds_keep_the_faults_of_version_3()
-    {
-        int[] kept = Array.FindAll(Seeds, seed => !HasChase(Draw("version: 4", seed)));
+    public void About_half_of_the_seeds_chase_the_leader() =>
+        Assert.InRange(Seeds.Count(seed => HasChase(Draw("", seed))), 6, 18);
 
-        Assert.InRange(kept.Length, 6, 18);
-        Assert.All(kept, seed =>
-            Assert.Equal(Draw("version: 3", seed).Resolved, Draw("version: 4", seed).Resolved)
+    [Fact]
+    public void The_version_that_the_manual_asked_for_changes_nothing() =>
+        Assert.All(Seeds.Take(4), seed =>
+            Assert.Equal(Draw("", seed).Resolved, Draw("version: 4", seed).Resolved)
         );
-    }
+
+    [Fact]
+    public void Another_version_is_refused() =>
+        Assert.Contains(
+            "remove 'version'",
+            Assert.Single(TestScenario.Problems(Text(Raft, "swarm: {version: 2}", "20s"))),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("faults: [pause]")]
     [InlineData("faults: [pause], chance: 100%")]
     public void A_chase_uses_only_the_listed_kinds(string keys)
     {
-        ScenarioCell[] cells = [.. Seeds.Take(8).Select(seed => Draw("version: 4, " + keys, seed))];
+        ScenarioCell[] cells = [.. Seeds.Take(8).Select(seed => Draw(keys, seed))];
 
         Assert.Contains(cells, HasChase);
         Assert.All(cells.SelectMany(cell => cell.Faults), fault => Assert.Same(Pause.Kind, fault.Kind));
@@ -45,11 +52,11 @@ public sealed class ChasingSwarmTests
 
     [Fact]
     public void A_chance_of_zero_draws_nothing() =>
-        Assert.Empty(Seeds.Take(8).SelectMany(seed => Draw("version: 4, chance: 0%", seed).Faults));
+        Assert.Empty(Seeds.Take(8).SelectMany(seed => Draw("chance: 0%", seed).Faults));
 
     [Fact]
     public void The_last_eighth_of_a_run_has_no_fault() =>
-        Assert.All(Seeds.SelectMany(seed => Draw("version: 4", seed).Faults), fault =>
+        Assert.All(Seeds.SelectMany(seed => Draw("", seed).Faults), fault =>
             Assert.True(
                 (fault.Every is null ? fault.At : fault.Until) + fault.Length
                     <= SimTime.Zero + 17_500.Milliseconds
@@ -63,7 +70,7 @@ public sealed class ChasingSwarmTests
     [InlineData("2h")]
     public void Mutated_trials_are_valid_for_any_duration(string duration) =>
         Assert.All(TestScale.Seeds(100), seed =>
-            Assert.NotEmpty(Load(Text(Raft, "swarm: {version: 4}", duration), seed, [seed, 2, 3]).Cells)
+            Assert.NotEmpty(Load(Text(Raft, "swarm: {}", duration), seed, [seed, 2, 3]).Cells)
         );
 
     [SlowTheory]
@@ -72,7 +79,7 @@ public sealed class ChasingSwarmTests
     {
         static Judgement Check(string planted, int seed) =>
             TestScenario
-                .RunWithNamedModels(Draw("version: 4", seed, $"{Raft}, raft: {{planted: {planted}}}"))
+                .RunWithNamedModels(Draw("", seed, $"{Raft}, raft: {{planted: {planted}}}"))
                 .Expectations[0]
                 .Judgement;
 

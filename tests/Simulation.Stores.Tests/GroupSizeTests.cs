@@ -14,31 +14,21 @@ public sealed class GroupSizeTests
     private const string DiskDamage =
         "wipe, lying-fsync, torn-write, lost-write, bit-rot, misdirected-write, fsync-error-then-clean";
 
-    /// <summary>
-    /// A group may stop permanently if the only copy of a record is damaged. Version 3 avoids that by itself.
-    /// </summary>
-    private const string IntactDisks = $"without: [{DiskDamage}]";
-
     private const string LyingDisks =
-        $"version: 2, chance: 70%, faults: [{DiskDamage}, crash, partition, latency, duplicate, clock-jump]";
+        $"chance: 70%, faults: [{DiskDamage}, crash, partition, latency, duplicate, clock-jump]";
 
-    public static MatrixTheoryData<string, int, int> Groups =>
-        new(StoreProtocol.All.Select(protocol => protocol.Name), [1, 2, 3, 4, 5], [2, 3]);
+    public static MatrixTheoryData<string, int> Groups =>
+        new(StoreProtocol.All.Select(protocol => protocol.Name), [1, 2, 3, 4, 5]);
 
     [SlowTheory]
     [Generator]
     [MemberData(nameof(Groups))]
-    public void A_group_of_any_size_recovers_and_keeps_its_guarantee(
-        string protocol,
-        int replicas,
-        int version
-    )
+    public void A_group_of_any_size_recovers_and_keeps_its_guarantee(string protocol, int replicas)
     {
-        string swarm = version == 2 ? $"version: 2, {IntactDisks}" : "version: 3";
         string claims = protocol is "raft" or "chain" or "craq" ? $"{Recovers}, {IsSafe}" : Recovers;
         foreach (int seed in TestScale.MemberSeeds(Seeds))
         {
-            RunResult run = Run(KeysOf(protocol, replicas), replicas, swarm, claims, seed);
+            RunResult run = Run(KeysOf(protocol, replicas), replicas, swarm: "", claims, seed);
             Assert.True(
                 run.Expectations.All(one => one.Judgement != Judgement.Failed)
                     && run.Expectations[0].Judgement == Judgement.Held,

@@ -23,7 +23,7 @@ internal sealed class BenchModelsCommand : Command
 
         Examples:
           simlab bench models --topology raft-across-three-clouds
-          simlab bench models --method cpu --out results/throughput
+          simlab bench models --out results/throughput
           simlab bench models --model linearizable --quick --out /tmp/one
         """;
 
@@ -51,12 +51,17 @@ internal sealed class BenchModelsCommand : Command
     };
     private readonly Option<string?> _method = new("--method")
     {
-        Description =
-            "How capacity is measured: queue-length, cpu or latency-limit. queue-length charges CPU time for each "
-            + "message. cpu charges it for each operation, which is closer to real servers, and adds bottlenecks, a "
-            + "replica down and the scaling to 16 shards. latency-limit measures only throughput, with "
-            + "linearizable reads on the leader, for every combination of replicas and reads. Default: queue-length.",
-        HelpName = "NAME",
+        Description = "Has no effect, because there is one method. Only cpu is accepted.",
+        Hidden = true,
+        CustomParser = result =>
+        {
+            if (result.Tokens[0].Value != "cpu")
+            {
+                result.AddError("cpu is the only method of measuring capacity: remove --method");
+            }
+
+            return null;
+        },
     };
     private readonly Option<string?> _outFolder = new("--out")
     {
@@ -81,7 +86,6 @@ internal sealed class BenchModelsCommand : Command
         _laboratory = laboratory;
         string[] names = [.. Level.All.Select(level => level.Name)];
         _models.AcceptOnly(names);
-        _method.AcceptOnly("queue-length", "cpu", "latency-limit");
         Array.ForEach<Option>(
             [
                 _topology,
@@ -106,30 +110,7 @@ internal sealed class BenchModelsCommand : Command
             IgnoredOptions.Reject(parsed, "cannot be combined with --quick", "--full");
         }
 
-        string command = CommandText.Without(parsed, ["--out", "--jobs", "--time-limit"]);
-        if (parsed.GetValue(_method) == "latency-limit")
-        {
-            IgnoredOptions.Reject(
-                parsed,
-                "needs --method queue-length or cpu",
-                "--topology",
-                "--seeds",
-                "--extension",
-                "--no-extensions"
-            );
-            return new LatencyLimitBenchmark(_shell, _laboratory, _batch.Start(parsed, _shell)).Run(
-                parsed.GetValue(_models)!,
-                parsed.GetValue(_quick),
-                command,
-                parsed.GetValue(_outFolder) ?? DefaultFolder
-            );
-        }
-
-        return RunByQueueLength(parsed, command);
-    }
-
-    private ExitCode RunByQueueLength(ParseResult parsed, string command)
-    {
+        string command = CommandText.Without(parsed, ["--out", "--jobs", "--time-limit", "--method"]);
         bool isBuiltIn = parsed.GetValue(_topology) is null;
         bool isFull = parsed.GetValue(_full) || (isBuiltIn && !parsed.GetValue(_quick));
         SeedChoice seeds = _seeds.Read(parsed) ?? new SeedChoice(null, isFull ? 3 : 1);
@@ -194,7 +175,7 @@ internal sealed class BenchModelsCommand : Command
                 models.Length == 0
                     ? topology.RegionCount > 1 || !level.HasGroupPerRegion
                     : models.Contains(level.Name)
-            select new LevelSetup(topology, level) { ChargesOperations = parsed.GetValue(_method) == "cpu" },
+            select new LevelSetup(topology, level),
         ];
     }
 

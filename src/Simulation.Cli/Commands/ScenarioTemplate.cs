@@ -18,16 +18,10 @@ internal static class ScenarioTemplate
     /// <summary>The templates for the user's own code, which are not among the bundled scenarios.</summary>
     public static IReadOnlyList<string> Starters { get; } = ["script", "actors"];
 
-    /// <summary>
-    /// Returns a bundled scenario without its schema link, which resolves only in a clone. A copy has no recorded
-    /// seeds, so its swarm gets the latest version.
-    /// </summary>
+    /// <summary>Returns a bundled scenario without its schema link, which resolves only in a clone.</summary>
     public static string ReadTemplate(string name)
     {
-        string text = BundledScenarios
-            .Find(FolderOf(name) + name)!
-            .Replace("\nswarm: {version: 2", "\nswarm: {version: 4", StringComparison.Ordinal)
-            .Replace("\nswarm:\n  version: 2", "\nswarm:\n  version: 4", StringComparison.Ordinal);
+        string text = BundledScenarios.Find(FolderOf(name) + name)!;
         return text.StartsWith(SchemaLink, StringComparison.Ordinal)
             ? text[(text.IndexOf('\n') + 1)..]
             : text;

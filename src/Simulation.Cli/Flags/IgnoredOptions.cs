@@ -36,11 +36,6 @@ internal static class IgnoredOptions
             Warn(parsed, shell, "with -o json; use --at to get the records as JSON", "--step");
         }
 
-        if (Find(parsed, "--yes") is { Option.Hidden: true })
-        {
-            Warn(parsed, shell, "in this command, which accepts a matrix of any size", "--yes");
-        }
-
         CheckCommand(parsed, shell);
     }
 

@@ -20,23 +20,24 @@ internal sealed class ScenarioFlags
         Description = "Read scenario parameters from this YAML file.",
         HelpName = "FILE",
     };
-    private readonly Option<bool> _allowManyRuns;
-    private readonly bool _hasRunLimit;
+    private readonly Option<bool>? _allowManyRuns;
 
     /// <summary>Creates the flags of one command.</summary>
     /// <param name="runLimit">What <c>--yes</c> allows, or null if the command never asks for it.</param>
-    public ScenarioFlags(string? runLimit = "more than 256 runs")
-    {
-        _hasRunLimit = runLimit is not null;
-        _allowManyRuns = CommonOptions.Flag("--yes", $"Allow {runLimit ?? "any number of runs"}.");
-        _allowManyRuns.Hidden = !_hasRunLimit;
-    }
+    public ScenarioFlags(string? runLimit = "more than 256 runs") =>
+        _allowManyRuns = runLimit is null ? null : CommonOptions.Flag("--yes", $"Allow {runLimit}.");
 
     /// <summary>The flags for user code, which also apply to stored runs.</summary>
     public ExtensionFlags UserCode { get; } = new();
 
     /// <summary>The flags, in help order.</summary>
-    public Option[] All => [_overrides, _paramsFile, .. UserCode.All, _allowManyRuns];
+    public Option[] All =>
+        [
+            _overrides,
+            _paramsFile,
+            .. UserCode.All,
+            .. _allowManyRuns is null ? [] : (Option[])[_allowManyRuns],
+        ];
 
     /// <summary>Returns the source of a scenario file with the user's overrides.</summary>
     public ScenarioSource SourceOf(ParseResult parsed, string path) =>
@@ -44,7 +45,7 @@ internal sealed class ScenarioFlags
         {
             Sets = parsed.GetValue(_overrides)!,
             ParamsPath = parsed.GetValue(_paramsFile),
-            IsLargeMeant = !_hasRunLimit || parsed.GetValue(_allowManyRuns),
+            IsLargeMeant = _allowManyRuns is null || parsed.GetValue(_allowManyRuns),
         };
 
     /// <summary>Returns the source of a file, a bundled scenario or standard input.</summary>

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Simulation.Cli.Invocation;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
@@ -7,20 +6,16 @@ using Simulation.Reports;
 
 namespace Simulation.Cli.Flags;
 
-/// <summary>
-/// The <c>--seeds</c> flag. A range means the same in every command. A single number is a count of seeds, except
-/// that <c>sweep</c> has always taken it as the only seed.
-/// </summary>
+/// <summary>The <c>--seeds</c> flag, which takes a number of seeds or their range.</summary>
 internal sealed class SeedsFlag
 {
     /// <summary>Creates the flag of one command.</summary>
     /// <param name="description">The help text.</param>
-    /// <param name="placeholder">The forms that the help shows.</param>
-    public SeedsFlag(string description, string placeholder = "N|A..B") =>
+    public SeedsFlag(string description) =>
         Option = new("--seeds")
         {
             Description = description,
-            HelpName = placeholder,
+            HelpName = "N|A..B",
             CustomParser = result =>
             {
                 string text = result.Tokens[0].Value;
@@ -65,19 +60,16 @@ internal sealed class SeedsFlag
             );
     }
 
-    /// <summary>Returns the seeds of a sweep, or null if the flag is absent. Warns about a single number.</summary>
-    public SeedRange? ReadForSweep(ParseResult parsed, Shell shell)
-    {
-        SeedRange? range = parsed.GetValue(Option);
-        if (range is { First: > 1 and var seed } && IsNumber(parsed))
-        {
-            shell.Say(
-                $"warning: --seeds {seed} runs only seed {seed}; for {seed} seeds, use --seeds 1..{seed}"
-            );
-        }
-
-        return range;
-    }
+    /// <summary>Returns the seeds of a sweep, which start at 1 unless they are a range. Null if the flag is absent.</summary>
+    /// <exception cref="CommandFailure">There are too few or too many seeds.</exception>
+    public SeedRange? ReadForSweep(ParseResult parsed) =>
+        parsed.GetValue(Option) is { First: var count } && IsNumber(parsed)
+            ? SeedRange.Parse($"1..{count}")
+                ?? throw new CommandFailure(
+                    ExitCode.WrongCommand,
+                    $"--seeds takes at least 1 and at most {SeedRange.SeedsMax} seeds, not '{count}'"
+                )
+            : parsed.GetValue(Option);
 
     private string TextOf(ParseResult parsed) => parsed.GetResult(Option)!.Tokens[0].Value;
 

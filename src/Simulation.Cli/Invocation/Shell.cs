@@ -97,7 +97,7 @@ internal sealed class Shell : IDisposable
         {
             Out = Console.Out,
             Error = Console.Error,
-            In = Console.In,
+            In = Console.IsInputRedirected ? new StreamReader(Console.OpenStandardInput()) : Console.In,
             IsTerminal = !Console.IsOutputRedirected,
             HasProgress =
                 !Console.IsErrorRedirected

@@ -92,7 +92,9 @@ internal static class UsageErrors
                 bare,
                 command.Options.SelectMany(known => known.Aliases.Append(known.Name))
             );
-            return $"simlab: {bare} is not an option of {command.Name}{FormatSuggestion(option)}";
+            string advice =
+                bare == "--yes" ? ", which needs no confirmation: remove it" : FormatSuggestion(option);
+            return $"simlab: {bare} is not an option of {command.Name}{advice}";
         }
 
         if (command is RootCommand)

@@ -31,7 +31,6 @@ internal static class CapacityFormula
         double atAll = 1 + ((Sent + (setup.Level.IsQuorum ? 1 : Received)) * (live - 1));
         double? milliseconds = setup switch
         {
-            { ChargesOperations: false } => null,
             { Pattern: not null } => PerShard(
                 setup,
                 reads + (writes * atLeader),

@@ -49,11 +49,6 @@ internal static class CapacityTables
         Column names = Column.Names("level", rows, row => row.Setup.Level.Name);
         Column usual = Column.Numbers("95% reads", rows, row => Simulated(Usual(row)));
         Caption caption = new(rows[0].Setup.Topology.Name + ":");
-        if (!rows[0].Setup.ChargesOperations)
-        {
-            return [caption, new ReportTable([names, usual, .. variants])];
-        }
-
         return
         [
             caption,

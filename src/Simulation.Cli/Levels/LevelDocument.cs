@@ -21,7 +21,6 @@ internal static class LevelDocument
     public static Document Of(IReadOnlyList<LevelResult> results, int seedCount)
     {
         LevelResult[] costs = [.. results.Where(result => result.Costs.Count > 0)];
-        bool chargesOperations = results.Any(result => result.Setup.ChargesOperations);
         return new Document(
             "The cost of each consistency level",
             [
@@ -41,13 +40,10 @@ internal static class LevelDocument
                     ? new Section("Ties", [BulletList.Of(ties)])
                     : null,
                 CapacityTables.Scaling(results),
-                chargesOperations ? CapacityTables.Check(results) : null,
+                CapacityTables.Check(results),
                 new Section(
                     "Method",
-                    [
-                        BulletList.Of(LevelMethod.Describe(chargesOperations)),
-                        .. ByTopology(results).Select(Links),
-                    ]
+                    [BulletList.Of(LevelMethod.Describe()), .. ByTopology(results).Select(Links)]
                 )
                 {
                     In = Formats.Files,
@@ -100,7 +96,10 @@ internal static class LevelDocument
         new(
             $"Capacity of each {family.Key} level",
             [
-                .. CapacityLegend(family).Select(text => new Paragraph(text)),
+                new Paragraph(
+                    "Sustained operations per second, if each node has one core, a read takes "
+                        + $"{CapacityFormula.ReadMilliseconds} ms of it and a write {CapacityFormula.WriteMilliseconds} ms."
+                ),
                 .. ByTopology(family).SelectMany(CapacityTables.Of),
                 LevelFiles.ChartedCurves(family).Length == 0
                     ? null
@@ -110,23 +109,6 @@ internal static class LevelDocument
                     ),
             ]
         );
-
-    private static IEnumerable<string> CapacityLegend(IGrouping<string, LevelResult> family)
-    {
-        if (family.First().Setup.ChargesOperations)
-        {
-            yield return "Sustained operations per second, if each node has one core, a read takes "
-                + $"{CapacityFormula.ReadMilliseconds} ms of it and a write {CapacityFormula.WriteMilliseconds} ms.";
-            yield break;
-        }
-
-        yield return "Sustained operations per second, if a node takes 1 ms per message.";
-        if (family.Any(result => result.Capacities.Any(one => !one.Setup.IsUsual)))
-        {
-            yield return "Each column differs from the first in one setting, and each shard adds its own nodes. With "
-                + "100% reads, all levels that read locally tie, because a read is then a single message.";
-        }
-    }
 
     private static Details Links(LevelResult[] rows) =>
         new(

@@ -13,9 +13,6 @@ internal static class LevelFiles
         LevelCapacity[] all = [.. results.SelectMany(result => result.Capacities)];
         LevelCapacity[] capacities = [.. all.Where(one => one.Setup.IsHealthyLevel)];
         IEnumerable<LevelCapacity> firstSeed = capacities.DistinctBy(one => one.Setup);
-        (string, string)[] bottlenecks = results[0].Setup.ChargesOperations
-            ? [("bottlenecks.csv", BottleneckCsv(all))]
-            : [];
         AtomicFiles.WriteInto(
             folder,
             [
@@ -27,7 +24,7 @@ internal static class LevelFiles
                     ])
                 ),
                 ("capacity.csv", CapacityCsv(capacities)),
-                .. bottlenecks,
+                ("bottlenecks.csv", BottleneckCsv(all)),
                 ("costs.csv", CostCsv(results.SelectMany(result => result.Costs))),
                 ThroughputPage.WithLevels(folder, page),
             ]

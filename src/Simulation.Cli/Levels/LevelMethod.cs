@@ -7,8 +7,8 @@ internal static class LevelMethod
         "Raft batches, and every node has four clients. A shard has 1,000 keys, and a transaction has one to three "
         + "steps.";
 
-    /// <summary>Returns the paragraphs for a cost per operation or per message.</summary>
-    public static IEnumerable<string> Describe(bool chargesOperations)
+    /// <summary>Returns the paragraphs.</summary>
+    public static IEnumerable<string> Describe()
     {
         yield return "Replicas are assigned to the regions in turn, or to the zones of a single region. Across "
             + "regions, local-quorum has three in each. Quorum stores read from the nearest replicas, and the last "
@@ -17,49 +17,30 @@ internal static class LevelMethod
             + $"{LevelCost.Seconds} s to {LevelCost.KeyCount} keys with 1 KiB values, half of them reads. A disk sync "
             + "takes 1 ms. Raft has etcd's timers and sends each write at once. Traffic includes heartbeats and "
             + "repairs.";
-        if (chargesOperations)
-        {
-            yield return "For capacity, the store has the setting 'cpu'. A replica pays 30% of an operation's cost "
-                + "to receive it and 10% to send it. In a quorum store, it pays all of a write's cost. The costs are "
-                + $"about 15 times PostgreSQL's, so compare the ratios. {Load}";
-            yield return "Each further column differs from '95% reads' in one setting, and each shard adds its own "
-                + "nodes. With one replica down, the last replica is lost before the load starts, and the others "
-                + "share the clients evenly. Writes that need all replicas then fail at any load.";
-        }
-        else
-        {
-            yield return "For capacity, a node handles one message at a time and takes 1 ms for it, whatever its "
-                + $"size. For a processor ten times faster, multiply by about ten. {Load}";
-        }
+        yield return "For capacity, the store has the setting 'cpu'. A replica pays 30% of an operation's cost "
+            + "to receive it and 10% to send it. In a quorum store, it pays all of a write's cost. The costs are "
+            + $"about 15 times PostgreSQL's, so compare the ratios. {Load}";
+        yield return "Each further column differs from '95% reads' in one setting, and each shard adds its own "
+            + "nodes. With one replica down, the last replica is lost before the load starts, and the others "
+            + "share the clients evenly. Writes that need all replicas then fail at any load.";
 
-        yield return $"A rate is sustained if at most {ThroughputSearch.QueueMax} "
-            + (chargesOperations ? "jobs" : "messages")
+        yield return $"A rate is sustained if at most {ThroughputSearch.QueueMax} jobs"
             + " wait at any node or link near the end of the run, 99% of the operations get a reply, and p99 latency "
             + $"is at most {ThroughputSearch.LatencyMax}. The rates that are tried are 4.4% apart.";
         yield return "A replica has one read index request in flight, as in etcd, so a linearizable read may first "
-            + "wait for the previous request. "
-            + (chargesOperations ? "That request costs no CPU time" : "Only messages cost CPU time")
+            + "wait for the previous request. That request costs no CPU time"
             + ", which favors these reads: etcd publishes 76% of the local read rate for them. "
             + "'simlab validate-real real-etcd-reads' measures that ratio.";
         yield return "A quorum store's clients do not know where a key is, so with shards its coordinators forward "
             + "more requests. The clients of the other consistency levels go directly to the key's shard.";
-        if (chargesOperations)
-        {
-            yield return "Across shards, strict-serializable, serializable and repeatable-read also prepare the "
-                + "shards that a transaction only read. A prepare record is assumed to cost a write, so a second "
-                + "shard gains them nothing.";
-        }
+        yield return "Across shards, strict-serializable, serializable and repeatable-read also prepare the "
+            + "shards that a transaction only read. A prepare record is assumed to cost a write, so a second "
+            + "shard gains them nothing.";
 
         yield return "Lost writes include concurrent overwrites, which need no fault ('simlab explain lost-writes').";
         yield return "Costs are means over the seeds, and capacities are medians with the largest deviation of any "
             + "seed. Values within 5% count as tied. costs.csv and capacity.csv have each seed's values. points.csv "
             + "has the first seed's runs without shards, including one at half load in which three replicas fail in "
-            + "turn."
-            + (
-                chargesOperations
-                    ? " bottlenecks.csv adds the runs with a replica down, the scaling, the formulas and the "
-                        + "bottlenecks."
-                    : ""
-            );
+            + "turn. bottlenecks.csv adds the runs with a replica down, the scaling, the formulas and the bottlenecks.";
     }
 }

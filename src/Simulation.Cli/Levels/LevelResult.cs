@@ -23,9 +23,7 @@ internal sealed record LevelResult(
         IEnumerable<LevelSetup> variants = hasVariants
             ? VariantsOf(usual).Concat(ShardScaling.VariantsOf(usual))
             : [];
-        LevelSetup[] first = usual.ChargesOperations
-            ? [usual, usual with { HasReplicaDown = true }]
-            : [usual];
+        LevelSetup[] first = [usual, usual with { HasReplicaDown = true }];
         foreach (LevelSetup setup in first.Concat(variants))
         {
             // The search goes both ways from the estimate, so a wrong formula only costs time.

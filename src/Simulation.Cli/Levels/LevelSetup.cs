@@ -24,9 +24,6 @@ internal sealed record LevelSetup(LevelTopology Topology, Level Level)
     /// <summary>The number of shards. Each adds as many nodes as it has replicas.</summary>
     public int Shards { get; init; } = 1;
 
-    /// <summary>Whether capacity is limited by the store's <c>cpu</c> instead of a cost per message.</summary>
-    public bool ChargesOperations { get; init; }
-
     /// <summary>Whether the last replica is down throughout. Its node then has no clients.</summary>
     public bool HasReplicaDown { get; init; }
 
@@ -40,7 +37,7 @@ internal sealed record LevelSetup(LevelTopology Topology, Level Level)
     public string? LostNode => HasReplicaDown ? NodeName(Replicas - 1) : null;
 
     /// <summary>Whether the replicas, the reads and the shards have their default values.</summary>
-    public bool IsUsual => this == new LevelSetup(Topology, Level) { ChargesOperations = ChargesOperations };
+    public bool IsUsual => this == new LevelSetup(Topology, Level);
 
     /// <summary>Returns the name of a node. Consecutive nodes are in different sites.</summary>
     public static string NodeName(int index) => $"replica-{index + 1}";

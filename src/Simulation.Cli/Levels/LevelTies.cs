@@ -21,60 +21,49 @@ internal static class LevelTies
         "read-one-write-one",
     ];
 
-    /// <summary>Returns why levels do the same work. The first entry that has both levels applies.</summary>
-    private static (string[] Levels, string Reason)[] Reasons(bool chargesOperations) =>
-        [
-            (
-                ["causal", "session", "eventual"],
-                "Each answers from the nearest replica and sends a write once to every other replica. A client that "
-                    + "stays with its replica never waits for dependencies, so the guarantees cost only bytes."
-            ),
-            (
-                ["sequential", "bounded-staleness", "consistent-prefix"],
-                "Each writes through the same Raft log and reads from the nearest replica. They differ only when that "
-                    + "replica is behind, as in a partition."
-            ),
-            (
-                ["linearizable", "leader-reads"],
-                "A read takes the same round trips whether the client or its replica contacts the leader."
-            ),
-            chargesOperations
-                ? (
-                    ["linearizable", "sequential", "bounded-staleness", "consistent-prefix"],
-                    "The same replicas serve the reads, and a read index costs no CPU time in the model. On real etcd, "
-                        + "linearizable reads reach 76% to 90% of the rate of local reads."
-                )
-                : (
-                    ["leader-reads", "quorum"],
-                    "A read costs one message at a single leader, or three messages that three replicas share."
-                ),
-            (["quorum", "local-quorum"], "In one region, the local majority is the majority."),
-            (
-                ["causal", "session", "eventual", "read-one-write-one"],
-                "Each acknowledges a write after one replica has synced it, and reads from one replica."
-            ),
-            (
-                SingleReplicaReads,
-                chargesOperations
-                    ? "A read costs CPU time on one replica, and every replica applies every write. Waiting for "
-                        + "more acknowledgements takes time, but no CPU."
-                    : "Most operations are reads, which cost one replica about one message. Under load, many reads "
-                        + "share a read index, and many writes share a batch."
-            ),
-            (
-                ["strict-serializable", "repeatable-read"],
-                "They differ only in range locks, and the workload has no range reads."
-            ),
-            (
-                [.. Database.IsolationNames],
-                chargesOperations
-                    ? "Each step of a transaction costs the shard's leader the same at every level. Locks and "
-                        + "validation cost no CPU time in the model, and conflicts are rare on this many keys, "
-                        + "so the steps decide the capacity."
-                    : "Each step of a transaction is a request to the shard's leader at every level. Conflicts are "
-                        + "rare on this many keys, so these requests decide the capacity."
-            ),
-        ];
+    /// <summary>Why levels do the same work. The first entry that has both levels applies.</summary>
+    private static readonly (string[] Levels, string Reason)[] Reasons =
+    [
+        (
+            ["causal", "session", "eventual"],
+            "Each answers from the nearest replica and sends a write once to every other replica. A client that "
+                + "stays with its replica never waits for dependencies, so the guarantees cost only bytes."
+        ),
+        (
+            ["sequential", "bounded-staleness", "consistent-prefix"],
+            "Each writes through the same Raft log and reads from the nearest replica. They differ only when that "
+                + "replica is behind, as in a partition."
+        ),
+        (
+            ["linearizable", "leader-reads"],
+            "A read takes the same round trips whether the client or its replica contacts the leader."
+        ),
+        (
+            ["linearizable", "sequential", "bounded-staleness", "consistent-prefix"],
+            "The same replicas serve the reads, and a read index costs no CPU time in the model. On real etcd, "
+                + "linearizable reads reach 76% to 90% of the rate of local reads."
+        ),
+        (["quorum", "local-quorum"], "In one region, the local majority is the majority."),
+        (
+            ["causal", "session", "eventual", "read-one-write-one"],
+            "Each acknowledges a write after one replica has synced it, and reads from one replica."
+        ),
+        (
+            SingleReplicaReads,
+            "A read costs CPU time on one replica, and every replica applies every write. Waiting for "
+                + "more acknowledgements takes time, but no CPU."
+        ),
+        (
+            ["strict-serializable", "repeatable-read"],
+            "They differ only in range locks, and the workload has no range reads."
+        ),
+        (
+            [.. Database.IsolationNames],
+            "Each step of a transaction costs the shard's leader the same at every level. Locks and "
+                + "validation cost no CPU time in the model, and conflicts are rare on this many keys, "
+                + "so the steps decide the capacity."
+        ),
+    ];
 
     /// <summary>Returns one paragraph for each group of levels that tie for the same reason.</summary>
     public static string[] Explain(IReadOnlyList<LevelResult> results)
@@ -129,7 +118,7 @@ internal static class LevelTies
 
     private static string ReasonFor(LevelSetup one, Level other) =>
         Array
-            .Find(Reasons(one.ChargesOperations), entry =>
+            .Find(Reasons, entry =>
                 entry.Levels.Contains(one.Level.Name) && entry.Levels.Contains(other.Name)
             )
             .Reason

@@ -25,7 +25,7 @@ internal static class ShardScaling
     public static IEnumerable<LevelSetup> VariantsOf(LevelSetup usual) =>
         from pattern in Enum.GetValues<KeyPattern>()
         from shards in ShardCounts
-        where usual is { ChargesOperations: true, Level.Name: LevelName, Topology.RegionCount: 1 }
+        where usual is { Level.Name: LevelName, Topology.RegionCount: 1 }
         select usual with
         {
             Pattern = pattern,

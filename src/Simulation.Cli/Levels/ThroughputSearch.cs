@@ -46,10 +46,7 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
     public LevelCapacity Measure(int? estimate, bool addsFaults)
     {
         // Below 100/s, a short run has too few operations for a p99. Transactions saturate too early to skip that.
-        int step =
-            estimate is null && setup is { ChargesOperations: true, Level.IsIsolation: false }
-                ? 2 * StepsPerDoubling
-                : 0;
+        int step = estimate is null && !setup.Level.IsIsolation ? 2 * StepsPerDoubling : 0;
         while (RateAt(step + 1) <= estimate)
         {
             step++;
@@ -135,10 +132,7 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
 
     private ScenarioDocument CreateScenario(int rate, int seconds)
     {
-        ScenarioDocument scenario = setup.CreateScenario(rate, seconds);
-        scenario = setup.ChargesOperations
-            ? WithCpu(scenario, rate)
-            : scenario.With("topology.message-cost", "1ms");
+        ScenarioDocument scenario = WithCpu(setup.CreateScenario(rate, seconds), rate);
         return setup.Level.UsesRaft ? scenario.With("components.store.raft.batching", "true") : scenario;
     }
 

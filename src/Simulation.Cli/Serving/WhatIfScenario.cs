@@ -53,7 +53,7 @@ internal sealed class WhatIfScenario
             throw Refusal(Damaged);
         }
 
-        LoadedScenario original = Require(Workbench.Load(laboratory, request.Scenario));
+        LoadedScenario original = Require(laboratory.Load(SourceOf(request.Scenario)));
         if (request.Faults.Count + request.Changes.Count == 0)
         {
             (Text, _loaded) = (request.Scenario, original);
@@ -65,7 +65,7 @@ internal sealed class WhatIfScenario
         ulong seed = SeedOf(request) ?? cell.Seed;
         written = sets.Length == 0 ? written : ApplySets(written, seed, sets, request);
         Text = (written with { Root = Append(written.Root, request) }).Write(seed);
-        _loaded = Require(Workbench.Load(laboratory, Text));
+        _loaded = Require(laboratory.Load(SourceOf(Text)));
         _warnings.AddRange(sets.Length == 0 ? [] : WarningsSince(original));
     }
 
@@ -97,7 +97,7 @@ internal sealed class WhatIfScenario
             .Without([.. UnusedKeysOf(_loaded).Select(key => key.Path)])
             .Root;
         string pruned = (own with { Root = root }).Write(Cell.Seed);
-        return pruned != Text && Workbench.Load(_laboratory, pruned).Runs is [{ Scenario: { } cell }]
+        return pruned != Text && _laboratory.Load(SourceOf(pruned)).Runs is [{ Scenario: { } cell }]
             ? (pruned, cell.Resolved)
             : (Text, Cell.Resolved);
     }
@@ -272,7 +272,7 @@ internal sealed class WhatIfScenario
 
     private LoadedScenario LoadWith(string text, string[] sets) =>
         _laboratory.Load(
-            Workbench.SourceOf(text) with
+            SourceOf(text) with
             {
                 Sets = sets,
                 Texts = new Dictionary<string, string>(StringComparer.Ordinal)
@@ -312,4 +312,7 @@ internal sealed class WhatIfScenario
             .Except(original.Found.Select(one => one.Message), StringComparer.Ordinal)
             .Concat(switchedOff);
     }
+
+    /// <summary>Returns the source of a stored run's scenario, or of a change to it.</summary>
+    public static ScenarioSource SourceOf(string text) => Workbench.SourceOf(text) with { IsStored = true };
 }

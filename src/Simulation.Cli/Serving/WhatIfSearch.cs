@@ -48,7 +48,7 @@ internal static class WhatIfSearch
             Jobs = BatchRunner.DefaultJobs,
             Progress = new DirectProgress(Report),
         };
-        ScenarioSource source = Workbench.SourceOf(text);
+        ScenarioSource source = WhatIfScenario.SourceOf(text);
         VariationReport report = new Variation(laboratory, source, runner).Run(laboratory.Load(source));
         VariedDesign design = report.Designs[0];
         return JsonText.Line(

@@ -31,6 +31,7 @@ internal static class UnmarkedHistories
             ReadFile = _ => null,
             ExtensionsRefused = "a stored history is only read",
             IsScriptTrusted = _ => true,
+            IsStored = true,
         };
         return history with
         {

@@ -39,7 +39,6 @@ internal sealed class DuplicateRequest(DuplicateRequestOptions options) : Fault
             Class = FaultClass.Client,
             Swarm = new(draw => draw.AtAWorkload().Percent("share", 1, 50).Milliseconds("after", 0, 500))
             {
-                Order = 47,
                 NeedsWorkload = true,
             },
         };

@@ -35,11 +35,7 @@ internal sealed class HotKey(HotKeyOptions options) : Fault
         ) with
         {
             Class = FaultClass.Client,
-            Swarm = new(draw => draw.AtAWorkload().Percent("share", 10, 90))
-            {
-                Order = 48,
-                NeedsWorkload = true,
-            },
+            Swarm = new(draw => draw.AtAWorkload().Percent("share", 10, 90)) { NeedsWorkload = true },
         };
 
     /// <inheritdoc/>

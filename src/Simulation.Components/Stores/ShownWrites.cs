@@ -90,11 +90,6 @@ internal sealed class ShownWrites(StoreDeployment deployment, Node node)
     internal bool Connects(ProcessRef replica, ProcessRef other) =>
         deployment.World.Network.Connects(replica, other);
 
-    /// <summary>
-    /// Reports the number of writes that the replica rolled back after acknowledging them as primary.
-    /// </summary>
-    public void RollBack(int writes) => _truth.RollBack(Time, writes);
-
     /// <summary>Reports that the replica rolled back these writes, which it had acknowledged as primary.</summary>
     public void RollBack(IReadOnlyCollection<int> writes) => _truth.RollBack(Time, writes);
 

@@ -17,22 +17,13 @@ internal sealed class KeyTransaction
 
     private readonly KeyRules _rules;
     private readonly bool _isIndexed;
-    private readonly bool _isShared;
     private KvRequest _request;
 
     /// <summary>Plans the first steps.</summary>
     /// <param name="isIndexed">Whether a write also updates its index rows.</param>
-    /// <param name="isShared">Whether several frontends may run attempts of the operation.</param>
-    /// <param name="read">The step that reads the row before an update.</param>
-    public KeyTransaction(
-        KvRequest request,
-        KeyRules rules,
-        bool isIndexed = false,
-        bool isShared = false,
-        TransactionFunction read = TransactionFunction.ReadForUpdate
-    )
+    public KeyTransaction(KvRequest request, KeyRules rules, bool isIndexed = false)
     {
-        (_request, _rules, _isIndexed, _isShared) = (request, rules, isIndexed, isShared);
+        (_request, _rules, _isIndexed) = (request, rules, isIndexed);
         if (KvFunctions.IsRead(request.Function))
         {
             Commit([KeySteps.ReadStepOf(request)]);
@@ -47,7 +38,6 @@ internal sealed class KeyTransaction
 
         if (
             rules.ComparesInStatement
-            && !isShared
             && request is { Function: KvFunction.Cas, NilMeansAbsent: true, Expected.IsAbsent: false }
         )
         {
@@ -56,7 +46,7 @@ internal sealed class KeyTransaction
         else if (!IsBlindWrite)
         {
             reads.Add(
-                new(read, request.Key, Value.Nil)
+                new(TransactionFunction.ReadForUpdate, request.Key, Value.Nil)
                 {
                     ReadsNumberOnly = request.Function == KvFunction.Increment,
                 }
@@ -80,7 +70,7 @@ internal sealed class KeyTransaction
     public KvReply? Reply { get; private set; }
 
     /// <summary>Whether the transaction inserts a row for the write's idempotency key.</summary>
-    private bool HasIdempotencyRow => _request.IsIdempotent && !_isShared;
+    private bool HasIdempotencyRow => _request.IsIdempotent;
 
     private string IdempotencyRow => IdempotencyRowPrefix + _request.Identity;
 
@@ -89,17 +79,6 @@ internal sealed class KeyTransaction
         && _request.Function == KvFunction.Write
         && _request.Ttl == SimDuration.Zero
         && !(_request.NilMeansAbsent && _request.Argument.IsAbsent);
-
-    /// <summary>
-    /// Whether the commit reads the row again. All attempts get the results of the one that committed, from which they
-    /// must compute the same reply.
-    /// </summary>
-    private bool ReadsInCommit =>
-        _isShared
-        && (
-            !KvFunctions.IsOfRegister(_request.Function)
-            || _request is { Function: KvFunction.Cas, NilMeansAbsent: true }
-        );
 
     /// <summary>Handles the results of <see cref="Steps"/>. Returns the reply, or null if more steps follow.</summary>
     /// <param name="server">The coordinator, whose clock gives the statement's time.</param>
@@ -113,7 +92,7 @@ internal sealed class KeyTransaction
 
         if (End == TransactionEnd.Commit)
         {
-            return ReadsInCommit ? KvFunctions.Apply(results[0], _request).ToReply(_request) : Reply;
+            return Reply;
         }
 
         if (HasIdempotencyRow && results[0].Items is [Value firstResult])
@@ -151,7 +130,7 @@ internal sealed class KeyTransaction
 
         KvReply reply = effect.ToReply(_request);
         Reply = writes.Count == 0 ? reply with { ChangedNothing = true } : reply;
-        Commit(ReadsInCommit ? [.. Steps, .. writes] : writes);
+        Commit(writes);
     }
 
     private void Commit(IReadOnlyList<TransactionStep> steps) =>

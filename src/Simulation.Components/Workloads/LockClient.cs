@@ -115,7 +115,7 @@ internal sealed class LockClient(Workload workload, int number) : StatementClien
         {
             string owner = string.Create(
                 CultureInfo.InvariantCulture,
-                $"{Address.Node.RequestedName}#{++Workload.LockAttemptCount}"
+                $"{Address.Node.Name}#{++Workload.LockAttemptCount}"
             );
             var job = new Job(planned, Value.Of(owner));
             _jobByOwner.Add(job.Owner, job);

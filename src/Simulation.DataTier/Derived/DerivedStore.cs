@@ -163,12 +163,6 @@ internal sealed class DerivedStoreDefinition : ModelDefinition<DerivedStoreOptio
         Node[] nodes = world.Topology.ServersIn(options.RunsOn);
         Component source = deployment.Find(options.Source);
         Component sink = deployment.Find(options.Sink);
-        if (options.By != DerivationRule.DualWrites)
-        {
-            // A frontend needs increasing operation ids, and a relay reuses those of the source.
-            (source, sink) = (source.WithoutFrontends ?? source, sink.WithoutFrontends ?? sink);
-        }
-
         var metrics = new DerivedMetrics(world.Metrics, deployment.Name, options);
         var layout = new DerivedLayout(world, options, metrics, source, sink)
         {

@@ -34,7 +34,7 @@ internal sealed class CacheExpire(CacheExpireOptions options) : Fault
             Class = FaultClass.Store,
             IsOneOff = true,
             ComponentKind = Cache.Kind.Name,
-            Swarm = new(draw => draw.AtAComponent()) { Order = 50 },
+            Swarm = new(draw => draw.AtAComponent()),
         };
 
     /// <inheritdoc/>

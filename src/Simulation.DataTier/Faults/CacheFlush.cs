@@ -26,7 +26,7 @@ internal sealed class CacheFlush(CacheFlushOptions options) : Fault
             Class = FaultClass.Store,
             IsOneOff = true,
             ComponentKind = Cache.Kind.Name,
-            Swarm = new(draw => draw.AtAComponent()) { Order = 49 },
+            Swarm = new(draw => draw.AtAComponent()),
         };
 
     /// <inheritdoc/>

@@ -47,7 +47,7 @@ internal sealed class SplitShard(SplitShardOptions options) : Fault
             CompletionNames = ShardAction.CompletionNames,
             ComponentKind = Database.Kind.Name,
             Requires = StoreAbilities.Resharding,
-            Swarm = new(draw => draw.AtAComponent()) { Order = 52 },
+            Swarm = new(draw => draw.AtAComponent()),
         };
 
     /// <inheritdoc/>

@@ -44,10 +44,7 @@ internal sealed record PartitionOptions
     /// Whether <see cref="By"/> or the size of its ring selects a scheme. If not, a product or a transactional
     /// database gives its shards equal parts of the keys.
     /// </summary>
-    /// <remarks>
-    /// A file has boundaries beside <c>by: hash</c> if it compares schemes in a matrix. It then means the hash ring,
-    /// and its recorded fingerprints depend on that.
-    /// </remarks>
+    /// <remarks>A matrix that compares schemes has boundaries beside <c>by: hash</c>, and means the ring.</remarks>
     internal bool SelectsScheme =>
         By != PartitionRule.Hash || VirtualNodes != UsualVirtualNodes || SplitAt.Count > 0;
 

@@ -50,11 +50,7 @@ internal static class DatabaseConditions
                 "query-timeout"
             ),
             Excludes("'commit: best-effort'", options.Commit == CommitProtocol.BestEffort, "ask-after"),
-            Requires(
-                "a global 'index' on Raft shards if 'isolation' is set",
-                !hasTransactions || plan.HasFrontends,
-                "query-timeout"
-            ),
+            Excludes("'isolation'", hasTransactions, "query-timeout"),
             Excludes("'primary'", hasPrimary, "primary-backup.primary", "primary-backup.witnesses"),
             new(
                 !hasPrimary,

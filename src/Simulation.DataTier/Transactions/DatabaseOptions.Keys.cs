@@ -23,7 +23,5 @@ internal sealed partial record DatabaseOptions : IKeyStoreOptions, IReplicatedOp
         Isolation is null && ((IKeyStoreOptions)DatabasePlan.Resolve(this).Store.Written).MergesCounters;
 
     bool IKeyStoreOptions.TakesMessageValues =>
-        Isolation is null
-            ? ((IKeyStoreOptions)DatabasePlan.Resolve(this).Store.Written).TakesMessageValues
-            : DatabasePlan.Resolve(this).HasFrontends;
+        Isolation is null && ((IKeyStoreOptions)DatabasePlan.Resolve(this).Store.Written).TakesMessageValues;
 }

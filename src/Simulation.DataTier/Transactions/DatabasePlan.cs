@@ -1,5 +1,4 @@
 using Simulation.Components.Stores;
-using Simulation.DataTier.Sharding.Indexing;
 using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
@@ -44,9 +43,6 @@ internal sealed record DatabasePlan(
     /// <summary>Whether transactions run on primaries with standbys.</summary>
     public bool HasPrimaryTransactions =>
         Shape is DatabaseShape.PrimaryTransactions or DatabaseShape.ShardedPrimaryTransactions;
-
-    /// <summary>Whether key-value frontends serve the clients, as they do for a global index on Raft shards.</summary>
-    public bool HasFrontends { get; private init; }
 
     /// <summary>Whether transactions span shards that each have a primary with standbys.</summary>
     public bool SpansPrimaries => Shape == DatabaseShape.ShardedPrimaryTransactions;
@@ -103,10 +99,7 @@ internal sealed record DatabasePlan(
             options.HasAsyncIndex && abilities.HasFlag(StoreAbilities.Queries),
             options.Features.CapturesMajorityOnly
         );
-        return new(shape, store with { Changes = changes }, requested, abilities)
-        {
-            HasFrontends = shape == DatabaseShape.RaftTransactions && options.Index?.Kind == IndexKind.Global,
-        };
+        return new(shape, store with { Changes = changes }, requested, abilities) { };
     }
 
     /// <summary>Returns whether a scenario that needs an ability loads, possibly with a warning.</summary>

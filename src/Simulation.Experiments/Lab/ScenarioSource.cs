@@ -1,4 +1,4 @@
-using System.Globalization;
+using Simulation.Reports.Files;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Search;
@@ -41,8 +41,14 @@ internal sealed record ScenarioSource
     /// <summary>Whether to add random faults even if the scenario has no <c>swarm:</c> section.</summary>
     public bool IsSwarm { get; init; }
 
-    /// <summary>The version of the draw for <see cref="IsSwarm"/>, or null for the scenario's own.</summary>
-    internal int? SwarmVersion { get; init; }
+    /// <summary>Whether simlab stored the scenario with a run.</summary>
+    public bool IsStored
+    {
+        get =>
+            field
+            || System.IO.Path.GetFileName(Path) is StoredResult.ScenarioFile or ResultsFolder.WrittenFile;
+        init;
+    }
 
     /// <summary>The mutations to apply to the random faults, in order.</summary>
     public IReadOnlyList<int> Mutations { get; init; } = [];
@@ -76,10 +82,7 @@ internal sealed record ScenarioSource
     /// <summary>The arguments that pass the swarm and its mutations to another simlab command.</summary>
     internal IEnumerable<string> SwarmArguments =>
         [
-            .. !IsSwarm ? Array.Empty<string>()
-            : SwarmVersion is { } version
-                ? ["--swarm-version", version.ToString(CultureInfo.InvariantCulture)]
-            : ["--swarm"],
+            .. IsSwarm ? ["--swarm"] : Array.Empty<string>(),
             .. Mutations.Count == 0 ? Array.Empty<string>() : ["--mutate", TrialDraw.Write(Mutations)],
         ];
 
@@ -94,7 +97,7 @@ internal sealed record ScenarioSource
             IsBesideReal = IsBesideReal,
             Seed = Seed,
             IsSwarm = IsSwarm,
-            SwarmVersion = SwarmVersion,
+            IsStored = IsStored,
             Mutations = Mutations,
             IsLargeMeant = IsLargeMeant,
             Extensions = Extensions,

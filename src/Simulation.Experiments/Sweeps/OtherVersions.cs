@@ -24,7 +24,7 @@ internal static class OtherVersions
     }
 
     private static bool IsSameCommand(SweepBrief stored, SweepBrief brief) =>
-        (stored.File, stored.Params, stored.FirstSeed, stored.IsSwarm, stored.SwarmVersion, stored.IsGuided)
-            == (brief.File, brief.Params, brief.FirstSeed, brief.IsSwarm, brief.SwarmVersion, brief.IsGuided)
+        (stored.File, stored.Params, stored.FirstSeed, stored.IsSwarm, stored.IsGuided)
+            == (brief.File, brief.Params, brief.FirstSeed, brief.IsSwarm, brief.IsGuided)
         && brief.Sets.SequenceEqual(stored.Sets ?? [], StringComparer.Ordinal);
 }

@@ -5,7 +5,7 @@ namespace Simulation.Experiments.Sweeps;
 /// <summary>An inclusive range of seeds.</summary>
 internal readonly record struct SeedRange(ulong First, ulong Last)
 {
-    private const ulong SeedsMax = 10_000_000;
+    public const ulong SeedsMax = 10_000_000;
 
     public int Count => (int)(Last - First + 1);
 
@@ -46,5 +46,5 @@ internal readonly record struct SeedRange(ulong First, ulong Last)
     }
 
     /// <inheritdoc/>
-    public override string ToString() => First == Last ? $"{First}" : $"{First}..{Last}";
+    public override string ToString() => $"{First}..{Last}";
 }

@@ -38,10 +38,6 @@ internal sealed record SweepBrief(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsSwarm { get; init; }
 
-    /// <summary>The version of the draw from the command line, or null for the scenario's own.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public int? SwarmVersion { get; init; }
-
     /// <summary>Whether the coverage of earlier trials determines later ones.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsGuided { get; init; }
@@ -84,7 +80,6 @@ internal sealed record SweepBrief(
             Texts = Texts,
             Seed = SeedOf(trial),
             IsSwarm = IsSwarm,
-            SwarmVersion = SwarmVersion,
             Mutations = MutationsOf(trial),
             Sets = Sets,
             ParamsPath = Params,

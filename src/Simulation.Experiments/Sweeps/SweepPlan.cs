@@ -94,7 +94,6 @@ internal sealed record SweepPlan(
             TrialMilliseconds = (long)limits.Time.TotalMilliseconds,
             TrialMebibytes = limits.Mebibytes,
             IsSwarm = source.IsSwarm,
-            SwarmVersion = source.SwarmVersion,
             IsGuided = isGuided,
             Extensions = source.Extensions.Count == 0 ? null : [.. source.Extensions],
             ExtensionHashes = scenario.NamesUserCode ? [.. scenario.ExtensionHashes] : null,

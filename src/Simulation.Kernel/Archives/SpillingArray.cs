@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using Simulation.Kernel.Events;
 
 namespace Simulation.Kernel.Archives;
 
@@ -44,16 +43,6 @@ internal sealed class SpillingArray<T>(T empty, int memoryMaxBytes = 16 << 20)
             ref Page page = ref _pages[number];
             page.LastAccess = unchecked(++_accessCount);
             return ref page.Elements![index & (PageLength - 1)];
-        }
-    }
-
-    /// <summary>Prefetches an element into the CPU cache if its page is in memory.</summary>
-    public void Expect(int index)
-    {
-        int number = index >> PageBits;
-        if (Prefetch.IsSupported && number < _pages.Length && _pages[number].Elements is { } elements)
-        {
-            Prefetch.Element(ref elements[index & (PageLength - 1)]);
         }
     }
 

@@ -42,7 +42,6 @@ internal sealed class AddedLatency(AddedLatencyOptions options) : MessageFault(o
                 draw.Milliseconds("add", 1, 300).Milliseconds("jitter", 0, 50).AtOneNodeOrAll()
             )
             {
-                Order = 3,
                 Weight = 6,
                 Alternatives =
                 [

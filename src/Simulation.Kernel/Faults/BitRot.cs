@@ -27,12 +27,7 @@ internal sealed class BitRot(BitRotOptions options)
             Class = FaultClass.Disk,
             NeedsRecords = true,
             IsOneOff = true,
-            Swarm = new(draw => draw.Percent("share", 1, 20).AtTheVictim())
-            {
-                Order = 34,
-                Weight = 5,
-                LosesData = true,
-            },
+            Swarm = new(draw => draw.Percent("share", 1, 20).AtTheVictim()) { Weight = 5, LosesData = true },
         };
 
     /// <inheritdoc/>

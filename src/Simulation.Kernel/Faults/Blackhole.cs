@@ -18,7 +18,7 @@ internal sealed class Blackhole(BlackholeOptions options) : MessageFault(options
         ) with
         {
             Class = FaultClass.Network,
-            Swarm = new(draw => draw.AtOneNode()) { Order = 5, Weight = 2 },
+            Swarm = new(draw => draw.AtOneNode()) { Weight = 2 },
         };
 
     /// <inheritdoc/>

@@ -42,7 +42,7 @@ internal sealed class Brownout(BrownoutOptions options) : MessageFault(options)
         ) with
         {
             Class = FaultClass.Place,
-            Swarm = new(draw => draw.Milliseconds("add", 5, 100).Percent("loss", 1, 10)) { Order = 22 },
+            Swarm = new(draw => draw.Milliseconds("add", 5, 100).Percent("loss", 1, 10)),
         };
 
     /// <inheritdoc/>

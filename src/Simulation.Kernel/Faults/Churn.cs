@@ -58,7 +58,7 @@ internal sealed class Churn(ChurnOptions options) : Fault
         };
 
     /// <inheritdoc/>
-    public override string Target => string.Join(" ", _cycles.Select(cycle => cycle.Node.RequestedName));
+    public override string Target => string.Join(" ", _cycles.Select(cycle => cycle.Node.Name));
 
     /// <inheritdoc/>
     internal override FaultShortfall? ShortfallWithoutEffect => FaultShortfall.ByChance;

@@ -28,7 +28,7 @@ internal sealed class ClockDrift(ClockDriftOptions options)
         ) with
         {
             Class = FaultClass.Clock,
-            Swarm = new(draw => draw.Number("ppm", -50_000, 50_000).AtOneNodeOrAll()) { Order = 37 },
+            Swarm = new(draw => draw.Number("ppm", -50_000, 50_000).AtOneNodeOrAll()),
         };
 
     private readonly List<AppliedDrift> _drifts = [];

@@ -54,7 +54,7 @@ internal sealed class ClockJump(ClockJumpOptions options)
         ) with
         {
             Class = FaultClass.Clock,
-            Swarm = new(draw => draw.Milliseconds("by", -2_000, 2_000).AtOneNodeOrAll()) { Order = 38 },
+            Swarm = new(draw => draw.Milliseconds("by", -2_000, 2_000).AtOneNodeOrAll()),
         };
 
     /// <inheritdoc/>

@@ -29,11 +29,7 @@ internal sealed class ClockSkew(ClockSkewOptions options)
         ) with
         {
             Class = FaultClass.Clock,
-            Swarm = new(draw => draw.Milliseconds("offset", -2_000, 2_000).AtOneNodeOrAll())
-            {
-                Order = 36,
-                Weight = 3,
-            },
+            Swarm = new(draw => draw.Milliseconds("offset", -2_000, 2_000).AtOneNodeOrAll()) { Weight = 3 },
         };
 
     /// <inheritdoc/>

@@ -32,14 +32,13 @@ internal sealed class ClockStrobe(ClockStrobeOptions options) : Fault
         ) with
         {
             Class = FaultClass.Clock,
-            Swarm = new(draw => draw.Milliseconds("delta", 1, 500).Milliseconds("period", 5, 500).AtOneNode())
-            {
-                Order = 39,
-            },
+            Swarm = new(draw =>
+                draw.Milliseconds("delta", 1, 500).Milliseconds("period", 5, 500).AtOneNode()
+            ),
         };
 
     /// <inheritdoc/>
-    public override string Target => string.Join(" ", _nodes.Select(node => node.RequestedName));
+    public override string Target => string.Join(" ", _nodes.Select(node => node.Name));
 
     /// <inheritdoc/>
     public override void Inject(FaultContext context)

@@ -70,7 +70,7 @@ internal sealed class ClockUncertainty(ClockUncertaintyOptions options) : Fault
 
     /// <inheritdoc/>
     public override string Target =>
-        string.Join(" ", _clockErrors.Select(clockError => clockError.Node.RequestedName));
+        string.Join(" ", _clockErrors.Select(clockError => clockError.Node.Name));
 
     /// <inheritdoc/>
     public override void Inject(FaultContext context)

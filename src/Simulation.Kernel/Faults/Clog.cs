@@ -65,11 +65,7 @@ internal sealed class Clog(ClogOptions options) : Fault
         ) with
         {
             Class = FaultClass.Network,
-            Swarm = new(draw => draw.Milliseconds("mean", 20, 1_000).AtOneNodeOrAll())
-            {
-                Order = 4,
-                Weight = 3,
-            },
+            Swarm = new(draw => draw.Milliseconds("mean", 20, 1_000).AtOneNodeOrAll()) { Weight = 3 },
         };
 
     /// <inheritdoc/>
@@ -208,9 +204,7 @@ internal sealed class Clog(ClogOptions options) : Fault
             {
                 // Each direction has its own random stream, so that other traffic does not change when it
                 // clogs.
-                RandomStream random = context.Random.Split(
-                    $"clog/{source.RequestedName}/{target.RequestedName}"
-                );
+                RandomStream random = context.Random.Split($"clog/{source.Name}/{target.Name}");
                 pipe = new Pipe(random, mean, _start, () => Unclog(source, target));
                 _pipes.Add((source.Index, target.Index), pipe);
             }

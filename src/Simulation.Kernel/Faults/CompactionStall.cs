@@ -39,7 +39,7 @@ internal sealed class CompactionStall(CompactionStallOptions options)
         {
             Class = FaultClass.Store,
             NeedsRecords = true,
-            Swarm = new(draw => draw.With("stall-max", "1s").AtOneNodeOrAll()) { Order = 44 },
+            Swarm = new(draw => draw.With("stall-max", "1s").AtOneNodeOrAll()),
         };
 
     /// <inheritdoc/>

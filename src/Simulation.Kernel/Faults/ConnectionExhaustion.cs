@@ -56,10 +56,7 @@ internal sealed class ConnectionExhaustion(ConnectionExhaustionOptions options) 
         ) with
         {
             Class = FaultClass.Client,
-            Swarm = new(draw => draw.Number("limit", 2, 8).OneOf("when-full", "refuse", "wait").AtOneNode())
-            {
-                Order = 43,
-            },
+            Swarm = new(draw => draw.Number("limit", 2, 8).OneOf("when-full", "refuse", "wait").AtOneNode()),
         };
 
     /// <inheritdoc/>
@@ -69,7 +66,7 @@ internal sealed class ConnectionExhaustion(ConnectionExhaustionOptions options) 
     public override void Inject(FaultContext context)
     {
         IReadOnlyList<Node> nodes = options.SelectNodes(context);
-        _target = string.Join(" ", nodes.Select(node => node.RequestedName));
+        _target = string.Join(" ", nodes.Select(node => node.Name));
         _rule = new PoolRule(options, nodes, context);
         context.World.Network.AddRule(_rule);
     }

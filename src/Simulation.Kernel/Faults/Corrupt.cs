@@ -31,7 +31,7 @@ internal sealed class Corrupt(CorruptOptions options) : MessageFault(options)
         ) with
         {
             Class = FaultClass.Network,
-            Swarm = new(draw => draw.Percent("share", 1, 20).AtOneNodeOrAll()) { Order = 10 },
+            Swarm = new(draw => draw.Percent("share", 1, 20).AtOneNodeOrAll()),
         };
 
     /// <inheritdoc/>

@@ -6,22 +6,8 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>crash</c> fault.</summary>
-internal sealed record CrashOptions : NodeTarget, IReplicaTarget
+internal sealed record CrashOptions : ReplicaTarget
 {
-    /// <inheritdoc/>
-    [Option(ReplicaTarget.ServiceSummary, Names = NameKind.Component, Default = "whole nodes")]
-    [AlsoWritten("component")]
-    public string? Service { get; init; }
-
-    /// <inheritdoc/>
-    [Option(
-        ReplicaTarget.ReplicasSummary,
-        Min = "1",
-        Max = "100000",
-        Default = ReplicaTarget.ReplicasDefault
-    )]
-    public int? Replicas { get; init; }
-
     [Option(
         "The delay after the crash before a node restarts. If off, the node restarts when the fault ends."
     )]
@@ -34,10 +20,6 @@ internal sealed record CrashOptions : NodeTarget, IReplicaTarget
         "Whether unsynced writes are lost, as in a power failure, where the machine stops "
         + "responding. If false, only the processes die, as with kill -9: their writes still reach the "
         + "disk and the machine refuses requests to them.";
-
-    /// <inheritdoc/>
-    public override IEnumerable<(string Key, string Message)> Validate() =>
-        base.Validate().Concat(this.ValidateReplicas());
 }
 
 /// <summary>Describes how a fault stops and restarts nodes.</summary>
@@ -97,7 +79,6 @@ internal sealed class Crash : Fault
             Class = FaultClass.Node,
             Swarm = new(draw => draw.Milliseconds("restart-after", 50, 3_000).AtOneNodeOrAll())
             {
-                Order = 12,
                 Weight = 18,
                 Alternatives =
                 [
@@ -122,7 +103,7 @@ internal sealed class Crash : Fault
             context,
             _behavior.IsOutage ? NodeRequirement.None : NodeRequirement.Process
         );
-        _target = string.Join(" ", nodes.Select(node => node.RequestedName));
+        _target = string.Join(" ", nodes.Select(node => node.Name));
         foreach (Node node in nodes)
         {
             if (_behavior.Drain > SimDuration.Zero)

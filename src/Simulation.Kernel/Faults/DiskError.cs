@@ -24,7 +24,7 @@ internal sealed class DiskError(DiskErrorOptions options) : DiskFault(options)
         ) with
         {
             Class = FaultClass.Disk,
-            Swarm = new(draw => draw.Percent("share", 1, 50).AtOneNode()) { Order = 27 },
+            Swarm = new(draw => draw.Percent("share", 1, 50).AtOneNode()),
         };
 
     /// <inheritdoc/>

@@ -19,7 +19,7 @@ internal sealed class DiskFull(DiskFullOptions options) : DiskFault(options)
         ) with
         {
             Class = FaultClass.Disk,
-            Swarm = new(draw => draw.AtOneNode()) { Order = 28 },
+            Swarm = new(draw => draw.AtOneNode()),
         };
 
     /// <inheritdoc/>

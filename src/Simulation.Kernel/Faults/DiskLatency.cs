@@ -30,7 +30,7 @@ internal sealed class DiskLatency(DiskLatencyOptions options) : DiskFault(option
         ) with
         {
             Class = FaultClass.Disk,
-            Swarm = new(draw => draw.Milliseconds("add", 1, 100).AtOneNodeOrAll()) { Order = 24, Weight = 2 },
+            Swarm = new(draw => draw.Milliseconds("add", 1, 100).AtOneNodeOrAll()) { Weight = 2 },
         };
 
     /// <inheritdoc/>

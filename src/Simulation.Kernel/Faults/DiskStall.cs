@@ -18,7 +18,7 @@ internal sealed class DiskStall(DiskStallOptions options)
         ) with
         {
             Class = FaultClass.Disk,
-            Swarm = new(draw => draw.AtOneNode()) { Order = 26, Weight = 4 },
+            Swarm = new(draw => draw.AtOneNode()) { Weight = 4 },
         };
 
     /// <inheritdoc/>

@@ -29,7 +29,7 @@ internal sealed class Duplicate(DuplicateOptions options) : MessageFault(options
         ) with
         {
             Class = FaultClass.Network,
-            Swarm = new(draw => draw.Percent("share", 1, 30).AtOneNodeOrAll()) { Order = 8, Weight = 2 },
+            Swarm = new(draw => draw.Percent("share", 1, 30).AtOneNodeOrAll()) { Weight = 2 },
         };
 
     /// <inheritdoc/>

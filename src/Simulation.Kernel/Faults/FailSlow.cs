@@ -24,7 +24,7 @@ internal sealed class FailSlow(FailSlowOptions options) : MessageFault(options)
         ) with
         {
             Class = FaultClass.Gray,
-            Swarm = new(draw => draw.Milliseconds("peak", 20, 500).AtOneNode()) { Order = 21 },
+            Swarm = new(draw => draw.Milliseconds("peak", 20, 500).AtOneNode()),
         };
 
     /// <inheritdoc/>

@@ -17,9 +17,6 @@ public sealed class FaultEffect
     /// <summary>The sum of all counters.</summary>
     public long Count => _tallies.Sum(tally => tally.Count);
 
-    /// <summary>The effect summary, such as <c>1,284 messages dropped, 2 nodes crashed</c>.</summary>
-    public string Line => Describe(isQualified: false);
-
     /// <summary>Whether the fault was applied to nodes of which none runs a process.</summary>
     internal bool HasHitIdleNodes { get; private set; }
 
@@ -39,15 +36,15 @@ public sealed class FaultEffect
     /// <param name="many">The plural label.</param>
     public Tally InWaitFor(string one, string many) => Of(one, many, countsAsEffect: false);
 
-    /// <summary>Returns <see cref="Line"/>, optionally with the qualification of each counter.</summary>
-    internal string Describe(bool isQualified) =>
+    /// <summary>The counters as one line of text.</summary>
+    public string Line =>
         IsEmpty
             ? EmptyLine
             : string.Join(
                 ", ",
                 _tallies
                     .Where(tally => tally.Count > 0)
-                    .Select(tally => tally + (isQualified && tally.IsPartial ? " in part" : ""))
+                    .Select(tally => tally + (tally.IsPartial ? " in part" : ""))
             );
 
     /// <summary>Records a delay that the fault adds, and returns it. A negative delay becomes zero.</summary>

@@ -33,10 +33,7 @@ internal sealed class Flap(FlapOptions options) : MessageFault(options)
         ) with
         {
             Class = FaultClass.Network,
-            Swarm = new(draw => draw.Milliseconds("period", 50, 2_000).Percent("duty", 10, 60).AtOneNode())
-            {
-                Order = 11,
-            },
+            Swarm = new(draw => draw.Milliseconds("period", 50, 2_000).Percent("duty", 10, 60).AtOneNode()),
         };
 
     /// <inheritdoc/>

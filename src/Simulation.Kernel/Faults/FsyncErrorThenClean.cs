@@ -24,7 +24,7 @@ internal sealed class FsyncErrorThenClean(FsyncErrorThenCleanOptions options) : 
         ) with
         {
             Class = FaultClass.Disk,
-            Swarm = new(draw => draw.Percent("share", 1, 30).AtTheVictim()) { Order = 33, LosesData = true },
+            Swarm = new(draw => draw.Percent("share", 1, 30).AtTheVictim()) { LosesData = true },
         };
 
     /// <inheritdoc/>

@@ -34,7 +34,7 @@ internal static class GrayFailures
         ) with
         {
             Class = FaultClass.Gray,
-            Swarm = new(draw => draw.Percent("loss", 1, 20).AtOneNode()) { Order = 19 },
+            Swarm = new(draw => draw.Percent("loss", 1, 20).AtOneNode()),
         };
 
     /// <summary>The catalogue entry for a node whose outgoing messages are delayed.</summary>
@@ -46,7 +46,7 @@ internal static class GrayFailures
         ) with
         {
             Class = FaultClass.Gray,
-            Swarm = new(draw => draw.Milliseconds("add", 10, 300).AtOneNode()) { Order = 20 },
+            Swarm = new(draw => draw.Milliseconds("add", 10, 300).AtOneNode()),
         };
 
     private static PacketLoss Create(LossyNicOptions options) =>

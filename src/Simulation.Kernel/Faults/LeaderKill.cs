@@ -28,7 +28,7 @@ internal static class LeaderKill
         ) with
         {
             Class = FaultClass.Store,
-            Swarm = new(draw => draw) { Order = 23 },
+            Swarm = new(draw => draw),
         };
 
     private static Crash Create(LeaderKillOptions options) =>

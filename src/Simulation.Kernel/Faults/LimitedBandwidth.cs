@@ -31,7 +31,7 @@ internal sealed class LimitedBandwidth(LimitedBandwidthOptions options) : Messag
         ) with
         {
             Class = FaultClass.Network,
-            Swarm = new(draw => draw.With("rate", "1MiB/s").AtOneNodeOrAll()) { Order = 7 },
+            Swarm = new(draw => draw.With("rate", "1MiB/s").AtOneNodeOrAll()),
         };
 
     /// <inheritdoc/>

@@ -23,7 +23,7 @@ internal sealed class LimpingDisk(LimpingDiskOptions options)
         ) with
         {
             Class = FaultClass.Disk,
-            Swarm = new(draw => draw.Number("factor", 2, 50).AtOneNode()) { Order = 25 },
+            Swarm = new(draw => draw.Number("factor", 2, 50).AtOneNode()),
         };
 
     /// <inheritdoc/>

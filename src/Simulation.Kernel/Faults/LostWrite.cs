@@ -24,7 +24,7 @@ internal sealed class LostWrite(LostWriteOptions options) : DiskFault(options)
         {
             Class = FaultClass.Disk,
             NeedsRecords = true,
-            Swarm = new(draw => draw.Percent("share", 1, 30).AtTheVictim()) { Order = 31, LosesData = true },
+            Swarm = new(draw => draw.Percent("share", 1, 30).AtTheVictim()) { LosesData = true },
         };
 
     /// <inheritdoc/>

@@ -27,12 +27,7 @@ internal sealed class LyingFsync(LyingFsyncOptions options) : DiskFault(options)
         ) with
         {
             Class = FaultClass.Disk,
-            Swarm = new(draw => draw.AtTheVictim())
-            {
-                Order = 32,
-                LosesData = true,
-                IsAmnesia = true,
-            },
+            Swarm = new(draw => draw.AtTheVictim()) { LosesData = true, IsAmnesia = true },
         };
 
     /// <inheritdoc/>

@@ -24,7 +24,7 @@ internal sealed class MisdirectedWrite(MisdirectedWriteOptions options) : DiskFa
         {
             Class = FaultClass.Disk,
             NeedsRecords = true,
-            Swarm = new(draw => draw.Percent("share", 1, 10).AtTheVictim()) { Order = 35, LosesData = true },
+            Swarm = new(draw => draw.Percent("share", 1, 10).AtTheVictim()) { LosesData = true },
         };
 
     /// <inheritdoc/>

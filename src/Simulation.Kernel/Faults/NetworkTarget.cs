@@ -105,7 +105,7 @@ public abstract record NetworkTarget : NodeTarget
             ? string.Join(", ", filter.Links.Select(endpoints => string.Join(" - ", endpoints)))
             : string.Join(
                 " ",
-                world.Topology.Nodes.Where(node => filter.IsTarget(node)).Select(node => node.RequestedName)
+                world.Topology.Nodes.Where(node => filter.IsTarget(node)).Select(node => node.Name)
             );
 }
 

@@ -17,7 +17,7 @@ public abstract class NodeFault(NodeTarget options, string one, string many, boo
     public sealed override IReadOnlyList<Node> NodesDownUntilHealed => _stoppedNodes;
 
     /// <inheritdoc/>
-    public sealed override string Target => string.Join(" ", _nodes.Select(node => node.RequestedName));
+    public sealed override string Target => string.Join(" ", _nodes.Select(node => node.Name));
 
     /// <summary>What a selected node must have to feel the fault.</summary>
     private protected virtual NodeRequirement Requirement => NodeRequirement.Process;

@@ -152,9 +152,6 @@ public abstract record NodeTarget : IValidatedOptions
     protected bool Selects =>
         Nodes.Count + Regions.Count + Zones.Count + Clouds.Count + Shards.Count + Roles.Count > 0;
 
-    /// <summary>Exposes <see cref="Selects"/> to other code in the kernel.</summary>
-    internal bool SelectsNodes => Selects;
-
     /// <summary>Returns whether a node matches all selection keys, given the result of <see cref="RolesIn"/>.</summary>
     internal bool Matches(World world, Node node, string[] roles)
     {

@@ -27,7 +27,7 @@ internal sealed class NtpLost(NtpLostOptions options)
         ) with
         {
             Class = FaultClass.Clock,
-            Swarm = new(draw => draw.Number("ppm-max", 50, 1_000)) { Order = 40 },
+            Swarm = new(draw => draw.Number("ppm-max", 50, 1_000)),
         };
 
     private readonly List<AppliedDrift> _drifts = [];

@@ -23,7 +23,7 @@ internal static class OutOfMemory
         ) with
         {
             Class = FaultClass.Node,
-            Swarm = new(draw => draw.Milliseconds("restart-after", 200, 3_000).AtOneNode()) { Order = 17 },
+            Swarm = new(draw => draw.Milliseconds("restart-after", 200, 3_000).AtOneNode()),
         };
 
     private static Crash Create(OutOfMemoryOptions options) =>

@@ -79,7 +79,7 @@ internal sealed class PacketLoss(PacketLossOptions options) : MessageFault(optio
         ) with
         {
             Class = FaultClass.Network,
-            Swarm = new(draw => draw.Percent("loss", 1, 30).AtOneNodeOrAll()) { Order = 2, Weight = 2 },
+            Swarm = new(draw => draw.Percent("loss", 1, 30).AtOneNodeOrAll()) { Weight = 2 },
         };
 
     /// <inheritdoc/>

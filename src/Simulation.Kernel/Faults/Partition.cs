@@ -149,7 +149,6 @@ internal sealed class Partition(PartitionOptions options) : Fault
                 )
             )
             {
-                Order = 1,
                 Weight = 18,
                 Alternatives =
                 [
@@ -178,11 +177,7 @@ internal sealed class Partition(PartitionOptions options) : Fault
             context.Activation.HitSides(PartitionShapes.NamesBySide(context.World, sides));
         }
 
-        string Requested(string name) => context.World.Topology.Find(name)?.RequestedName ?? name;
-        _target = string.Join(
-            " | ",
-            context.Activation.Sides.Select(side => string.Join(" ", side.Select(Requested)))
-        );
+        _target = string.Join(" | ", context.Activation.Sides.Select(side => string.Join(" ", side)));
         FaultEffect.Tally cutOff = context.Effect.Of("node cut off", "nodes cut off");
         cutOff.Add(CountMinority(context.World, sides));
 

@@ -1,29 +1,9 @@
 using Simulation.Kernel.Nodes;
-using Simulation.Kernel.Options;
 
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>pause</c> fault.</summary>
-public sealed record PauseOptions : NodeTarget, IReplicaTarget
-{
-    /// <inheritdoc/>
-    [Option(ReplicaTarget.ServiceSummary, Names = NameKind.Component, Default = "whole nodes")]
-    [AlsoWritten("component")]
-    public string? Service { get; init; }
-
-    /// <inheritdoc/>
-    [Option(
-        ReplicaTarget.ReplicasSummary,
-        Min = "1",
-        Max = "100000",
-        Default = ReplicaTarget.ReplicasDefault
-    )]
-    public int? Replicas { get; init; }
-
-    /// <inheritdoc/>
-    public override IEnumerable<(string Key, string Message)> Validate() =>
-        base.Validate().Concat(this.ValidateReplicas());
-}
+public sealed record PauseOptions : ReplicaTarget;
 
 /// <summary>A fault that freezes nodes, like a long garbage collection pause or a suspended virtual machine.</summary>
 internal sealed class Pause(PauseOptions options) : NodeFault(options, "node paused", "nodes paused")
@@ -38,7 +18,7 @@ internal sealed class Pause(PauseOptions options) : NodeFault(options, "node pau
         ) with
         {
             Class = FaultClass.Node,
-            Swarm = new(draw => draw.AtOneNodeOrAll()) { Order = 14, Weight = 10 },
+            Swarm = new(draw => draw.AtOneNodeOrAll()) { Weight = 10 },
         };
 
     /// <inheritdoc/>

@@ -32,7 +32,7 @@ internal sealed class RegionIsolated(RegionIsolatedOptions options) : Fault
         ) with
         {
             Class = FaultClass.Place,
-            Swarm = new(draw => draw.AtARegion("region")) { Order = 42, RegionsMin = 2 },
+            Swarm = new(draw => draw.AtARegion("region")) { RegionsMin = 2 },
         };
 
     /// <inheritdoc/>

@@ -18,7 +18,7 @@ internal sealed class Reject(RejectOptions options) : MessageFault(options)
         ) with
         {
             Class = FaultClass.Network,
-            Swarm = new(draw => draw.AtOneNode()) { Order = 6 },
+            Swarm = new(draw => draw.AtOneNode()),
         };
 
     /// <inheritdoc/>

@@ -28,10 +28,7 @@ internal sealed class Reorder(ReorderOptions options) : MessageFault(options)
         ) with
         {
             Class = FaultClass.Network,
-            Swarm = new(draw => draw.Percent("share", 1, 50).Milliseconds("gap", 1, 50).AtOneNodeOrAll())
-            {
-                Order = 9,
-            },
+            Swarm = new(draw => draw.Percent("share", 1, 50).Milliseconds("gap", 1, 50).AtOneNodeOrAll()),
         };
 
     /// <inheritdoc/>

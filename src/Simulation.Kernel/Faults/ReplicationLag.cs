@@ -29,7 +29,7 @@ internal sealed class ReplicationLag(ReplicationLagOptions options) : Fault
         ) with
         {
             Class = FaultClass.Store,
-            Swarm = new(draw => draw.Milliseconds("add", 10, 500).AtOneNode()) { Order = 41 },
+            Swarm = new(draw => draw.Milliseconds("add", 10, 500).AtOneNode()),
         };
 
     /// <inheritdoc/>
@@ -45,7 +45,7 @@ internal sealed class ReplicationLag(ReplicationLagOptions options) : Fault
             isLagging[node.Index] = true;
         }
 
-        _target = string.Join(" ", nodes.Select(node => node.RequestedName));
+        _target = string.Join(" ", nodes.Select(node => node.Name));
         _paths = new FaultedPaths((_, target) => isLagging[target.Index]);
         _rule = new LagRule(options.Add, isLagging, context);
         context.World.Network.AddRule(_rule);

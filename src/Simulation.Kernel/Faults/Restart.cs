@@ -31,7 +31,7 @@ internal static class Restart
         ) with
         {
             Class = FaultClass.Node,
-            Swarm = new(draw => draw.Milliseconds("takes", 50, 2_000).AtOneNodeOrAll()) { Order = 13 },
+            Swarm = new(draw => draw.Milliseconds("takes", 50, 2_000).AtOneNodeOrAll()),
         };
 
     private static Crash Create(RestartOptions options) =>

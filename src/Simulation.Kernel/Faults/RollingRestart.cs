@@ -43,7 +43,7 @@ internal sealed class RollingRestart(RollingRestartOptions options) : Fault
         };
 
     /// <inheritdoc/>
-    public override string Target => string.Join(" ", _nodes.Select(node => node.RequestedName));
+    public override string Target => string.Join(" ", _nodes.Select(node => node.Name));
 
     /// <inheritdoc/>
     public override void Inject(FaultContext context)

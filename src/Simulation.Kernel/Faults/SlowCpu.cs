@@ -29,6 +29,6 @@ internal static class SlowCpu
         ) with
         {
             Class = FaultClass.Node,
-            Swarm = new(draw => draw.Number("factor", 2, 20).AtOneNodeOrAll()) { Order = 15 },
+            Swarm = new(draw => draw.Number("factor", 2, 20).AtOneNodeOrAll()),
         };
 }

@@ -13,6 +13,6 @@ internal static class SlowNode
         ) with
         {
             Class = FaultClass.Gray,
-            Swarm = new(draw => draw.Number("factor", 2, 20).AtOneNode()) { Order = 16 },
+            Swarm = new(draw => draw.Number("factor", 2, 20).AtOneNode()),
         };
 }

@@ -6,21 +6,11 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>slow-service</c> fault.</summary>
-internal sealed record SlowServiceOptions : NodeTarget, IReplicaTarget
+internal sealed record SlowServiceOptions : ReplicaTarget
 {
-    /// <inheritdoc/>
-    [Option(ReplicaTarget.ServiceSummary, Names = NameKind.Component, Default = "none; it must be set")]
+    [Option(ServiceSummary, Names = NameKind.Component, Default = "none; it must be set")]
     [AlsoWritten("component")]
-    public string? Service { get; init; }
-
-    /// <inheritdoc/>
-    [Option(
-        ReplicaTarget.ReplicasSummary,
-        Min = "1",
-        Max = "100000",
-        Default = ReplicaTarget.ReplicasDefault
-    )]
-    public int? Replicas { get; init; }
+    public override string? Service { get; init; }
 
     [Option("The time added to each request.", Min = "1us", Max = "1d")]
     public required SimDuration Add { get; init; }
@@ -29,7 +19,7 @@ internal sealed record SlowServiceOptions : NodeTarget, IReplicaTarget
     public override IEnumerable<(string Key, string Message)> Validate() =>
         Service is null
             ? [("service", "'service' is missing: name the component to slow down")]
-            : base.Validate().Concat(this.ValidateReplicas());
+            : base.Validate();
 }
 
 /// <summary>A fault that makes a component take longer for each request.</summary>

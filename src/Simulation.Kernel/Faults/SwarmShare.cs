@@ -5,17 +5,11 @@ namespace Simulation.Kernel.Faults;
 public sealed record SwarmShare(Func<SwarmDraw, SwarmDraw> Draw)
 {
     /// <summary>
-    /// The one-based position of this kind among the generated faults. Kinds without a position come last, in
-    /// catalogue order, so adding a kind does not change what existing seeds generate.
-    /// </summary>
-    public int Order { get; init; } = int.MaxValue;
-
-    /// <summary>
-    /// How often version 2 of the swarm chooses this kind, relative to the others. Most kinds have the weight 1.
+    /// How often a swarm chooses this kind, relative to the others. Most kinds have the weight 1.
     /// </summary>
     public int Weight { get; init; } = 1;
 
-    /// <summary>The draws that version 2 of the swarm uses as often as <see cref="Draw"/>.</summary>
+    /// <summary>The draws that a swarm uses as often as <see cref="Draw"/>.</summary>
     public IReadOnlyList<Func<SwarmDraw, SwarmDraw>> Alternatives { get; init; } = [];
 
     /// <summary>Whether the fault can destroy durable data, so that it must not affect a majority.</summary>

@@ -18,7 +18,7 @@ internal sealed class TornWrite(TornWriteOptions options) : DiskFault(options)
         ) with
         {
             Class = FaultClass.Disk,
-            Swarm = new(draw => draw.AtTheVictim()) { Order = 30, LosesData = true },
+            Swarm = new(draw => draw.AtTheVictim()) { LosesData = true },
         };
 
     /// <inheritdoc/>

@@ -27,7 +27,6 @@ internal static class Wipe
             Class = FaultClass.Node,
             Swarm = new(draw => draw.Milliseconds("restart-after", 200, 2_000).AtTheVictim())
             {
-                Order = 29,
                 LosesData = true,
                 IsAmnesia = true,
             },

@@ -18,7 +18,7 @@ internal sealed class Zombie(ZombieOptions options) : MessageFault(options)
         ) with
         {
             Class = FaultClass.Node,
-            Swarm = new(draw => draw.AtOneNode()) { Order = 18 },
+            Swarm = new(draw => draw.AtOneNode()),
         };
 
     /// <inheritdoc/>

@@ -49,13 +49,6 @@ public sealed class Node
     /// <summary>The node's name, unique in its world.</summary>
     public string Name { get; }
 
-    /// <summary>The name without the suffix that makes it unique. Fingerprints hash this one.</summary>
-    internal string RequestedName
-    {
-        get => field ?? Name;
-        init;
-    }
-
     /// <summary>The node's cloud, region and zone.</summary>
     public Place Place { get; }
 
@@ -110,7 +103,7 @@ public sealed class Node
     public IReadOnlyList<ProcessRef> Processes => _processes;
 
     /// <summary>The disk that the node's processes share.</summary>
-    public DiskDevice Device => _device ??= new DiskDevice(_world, RequestedName);
+    public DiskDevice Device => _device ??= new DiskDevice(_world, Name);
 
     /// <summary>
     /// The CPU slowdown factor, which is 1 when healthy. Service times on the node are multiplied by it.

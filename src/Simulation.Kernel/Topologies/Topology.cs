@@ -40,7 +40,6 @@ public sealed class Topology
     {
         var node = new Node(_world, _nodes.Count, FreeName(name, place, isClient), place, PlaceIndex(place))
         {
-            RequestedName = name,
             IsClient = isClient,
             IsDedicated = isDedicated,
         };

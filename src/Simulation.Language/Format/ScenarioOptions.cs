@@ -284,7 +284,7 @@ public enum Severity
 }
 
 /// <summary>The options under <c>report:</c>.</summary>
-public sealed record ReportOptions : IValidatedOptions
+public sealed record ReportOptions
 {
     [Option("The matrix keys whose values the report compares side by side.")]
     public CompareOptions Compare { get; init; } = new();
@@ -309,16 +309,6 @@ public sealed record ReportOptions : IValidatedOptions
             + "The command fill adds the rest."
     )]
     public ResultStorage Store { get; init; }
-
-    [Option("Accepted for compatibility, with a warning. A report always has every section that applies.")]
-    public IReadOnlyList<string> Sections { get; init; } = [];
-
-    /// <inheritdoc/>
-    IEnumerable<(string Key, string Message)> IValidatedOptions.Validate() => [];
-
-    /// <inheritdoc/>
-    IEnumerable<(string Key, string Message)> IValidatedOptions.Doubts() =>
-        Sections.Count == 0 ? [] : [("sections", "'sections' has no effect; remove it")];
 }
 
 /// <summary>The files that a run stores in its results folder.</summary>

@@ -7,11 +7,11 @@ using Simulation.Language.Yaml;
 namespace Simulation.Language.Swarms;
 
 /// <summary>
-/// Version 2 of the draw. A trial repeats a few fault kinds many times. Some faults wait for a trigger or coincide
+/// The base of the draw. A trial repeats a few fault kinds many times. Some faults wait for a trigger or coincide
 /// with another fault, and some target a role, the node of their trigger, or the same node as all others.
 /// </summary>
 /// <param name="space">The available fault kinds, times and targets.</param>
-internal class FocusedDraw(SwarmSpace space) : FaultDraw(space)
+internal abstract class FocusedDraw(SwarmSpace space)
 {
     private const string ModeKey = "mode";
     private const string NodesKey = "nodes";
@@ -31,9 +31,14 @@ internal class FocusedDraw(SwarmSpace space) : FaultDraw(space)
     /// <summary>The percentage of a trial's faults that coincide with the previous one.</summary>
     private static readonly int[] CoincidingPercents = [0, 0, 50, 100];
 
+    public SwarmSpace Space { get; } = space;
+
     protected TimingDraw Timing { get; } = new(space);
 
-    public override List<YamlMap> DrawTrial(Ratio? chance, RandomStream random)
+    /// <summary>Generates the faults of one trial.</summary>
+    /// <param name="chance">The probability of each kind, or null if the scenario does not set it.</param>
+    /// <param name="random">The swarm's stream.</param>
+    public virtual List<YamlMap> DrawTrial(Ratio? chance, RandomStream random)
     {
         RandomStream style = random.Split("style");
         int kindCount = style.Pick(KindCounts);
@@ -76,7 +81,7 @@ internal class FocusedDraw(SwarmSpace space) : FaultDraw(space)
     /// Removes the faults that lose data if another fault changes members. An interrupted change can shrink a group
     /// until the victim's disk is half of it.
     /// </summary>
-    public override void RemoveConflicts(List<YamlMap> drawn)
+    public virtual void RemoveConflicts(List<YamlMap> drawn)
     {
         if (Space.ChangesMembers || drawn.Exists(fault => FixedMembers.Excludes(KindOf(fault).Fault)))
         {
@@ -84,10 +89,12 @@ internal class FocusedDraw(SwarmSpace space) : FaultDraw(space)
         }
     }
 
-    public override SwarmKind PickKind(RandomStream random) =>
+    /// <summary>Chooses a kind for a mutation to add. The space must have a kind.</summary>
+    public SwarmKind PickKind(RandomStream random) =>
         InRandomOrder(new RandomStream(random.NextBits())).First();
 
-    public override YamlMap DrawFault(SwarmKind kind, RandomStream random, string id) =>
+    /// <summary>Generates one entry of <c>faults:</c>.</summary>
+    public YamlMap DrawFault(SwarmKind kind, RandomStream random, string id) =>
         DrawFault(
             kind,
             random,
@@ -96,7 +103,9 @@ internal class FocusedDraw(SwarmSpace space) : FaultDraw(space)
             isOnVictim: false
         );
 
-    public override IEnumerable<KeyValuePair<string, string>> DrawParameters(
+    /// <summary>Generates the options that are specific to a fault kind.</summary>
+    /// <param name="trigger">The fault's trigger, or null if it starts at a fixed time.</param>
+    public IEnumerable<KeyValuePair<string, string>> DrawParameters(
         SwarmKind kind,
         RandomStream random,
         string? trigger
@@ -108,7 +117,9 @@ internal class FocusedDraw(SwarmSpace space) : FaultDraw(space)
         chance.Happens(random.Split("chance of " + kind.Name));
 
     /// <summary>Returns whether a drawn trigger has a node that its fault can target.</summary>
-    protected virtual bool OccursOnNode(string? trigger) => trigger is not (null or FaultTrigger.FaultHealed);
+    private static bool OccursOnNode(string? trigger) =>
+        trigger is not (null or FaultTrigger.FaultHealed)
+        && !ChaseTrial.EndSignals.Contains(trigger, StringComparer.Ordinal);
 
     protected SwarmKind KindOf(YamlMap fault) =>
         Space.Kinds.First(kind => kind.Name == TextOf(fault, "inject"));

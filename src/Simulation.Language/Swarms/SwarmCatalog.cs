@@ -6,15 +6,10 @@ namespace Simulation.Language.Swarms;
 /// <summary>The fault kinds that a swarm can generate.</summary>
 internal static class SwarmCatalog
 {
-    /// <summary>Returns the kinds in generation order.</summary>
+    /// <summary>Returns the kinds in catalogue order.</summary>
     /// <param name="faults">All faults that a scenario can name.</param>
     public static IReadOnlyList<SwarmKind> Of(IReadOnlyList<FaultKind> faults) =>
-        [
-            .. faults
-                .Where(kind => kind.Swarm is not null)
-                .Select(kind => new SwarmKind(kind, kind.Swarm!))
-                .OrderBy(kind => kind.Share.Order),
-        ];
+        [.. faults.Where(kind => kind.Swarm is not null).Select(kind => new SwarmKind(kind, kind.Swarm!))];
 }
 
 /// <summary>A fault kind that a swarm can generate.</summary>

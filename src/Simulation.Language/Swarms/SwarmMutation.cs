@@ -10,7 +10,7 @@ namespace Simulation.Language.Swarms;
 /// </summary>
 /// <param name="draw">The algorithm that generated the faults.</param>
 /// <param name="random">The mutation's own stream.</param>
-internal sealed class SwarmMutation(FaultDraw draw, RandomStream random)
+internal sealed class SwarmMutation(ChasingDraw draw, RandomStream random)
 {
     private const int StepsMax = 3;
     private const int StreamsMax = 1_000_000;

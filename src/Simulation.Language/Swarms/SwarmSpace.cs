@@ -33,7 +33,7 @@ internal sealed class SwarmSpace
     /// <param name="victim">The stream that picks the one node that all data-loss faults target.</param>
     /// <param name="begin">When the first fault may begin.</param>
     /// <param name="end">The time by which all faults must end.</param>
-    /// <param name="targets">Returns what faults can act on. It is called only from version 3.</param>
+    /// <param name="targets">What faults can act on.</param>
     public SwarmSpace(
         YamlMap root,
         SwarmOptions options,
@@ -41,7 +41,7 @@ internal sealed class SwarmSpace
         RandomStream victim,
         SimTime begin,
         SimTime end,
-        Func<ISwarmTargets?> targets
+        ISwarmTargets targets
     )
     {
         var names = new DeclaredNames(root, kinds);
@@ -54,13 +54,12 @@ internal sealed class SwarmSpace
         StartMilliseconds = ToMilliseconds(begin - SimTime.Zero);
         EndMilliseconds = ToMilliseconds(end - SimTime.Zero);
         Victim = nodes[victim.NextBelow(nodes.Count)];
-        Targets = options.Version >= 3 ? targets() : null;
+        Targets = targets;
         DiskVictim =
-            Targets?.RedundantNodes is [_, ..] redundant
-            && !redundant.Contains(Victim, StringComparer.Ordinal)
+            Targets.RedundantNodes is [_, ..] redundant && !redundant.Contains(Victim, StringComparer.Ordinal)
                 ? victim.Pick(redundant)
                 : Victim;
-        Roles = [.. RolesOf(root, kinds).Distinct(StringComparer.Ordinal)];
+        Roles = [.. RolesOf(root).Distinct(StringComparer.Ordinal)];
         ChangesMembers = ((root["faults"] as YamlList)?.Items ?? []).Any(item =>
             (item as YamlMap)?["inject"] is YamlScalar name
             && kinds.FindFault(name.Text) is { } kind
@@ -83,8 +82,8 @@ internal sealed class SwarmSpace
     /// <summary>The length of the fault period, in milliseconds.</summary>
     public long LengthMilliseconds => EndMilliseconds - StartMilliseconds;
 
-    /// <summary>What faults can act on, or null before version 3 and for an invalid scenario.</summary>
-    public ISwarmTargets? Targets { get; }
+    /// <summary>What faults can act on.</summary>
+    public ISwarmTargets Targets { get; }
 
     /// <summary>The node on which the faults of a trial concentrate.</summary>
     public string Victim { get; }
@@ -92,7 +91,7 @@ internal sealed class SwarmSpace
     /// <summary>The only node whose disk may lose or corrupt data.</summary>
     public string DiskVictim { get; }
 
-    /// <summary>The eligible fault kinds, in generation order.</summary>
+    /// <summary>The eligible fault kinds, in catalogue order.</summary>
     public IReadOnlyList<SwarmKind> Kinds { get; }
 
     /// <summary>The values of <c>roles</c> that are worth targeting, each as a list separated by spaces.</summary>
@@ -118,11 +117,11 @@ internal sealed class SwarmSpace
         _regions.Count < kind.Share.RegionsMin ? $"{kind.Share.RegionsMin} regions"
         : kind.Share.NeedsWorkload && !HasWorkloads ? "a workload"
         : kind.Share.LosesData && _nodeCount < DisksMin ? $"{DisksMin} nodes"
-        : Targets is not null && MissingIn(Targets, kind) is { } missing ? missing
+        : MissingIn(Targets, kind) is { } missing ? missing
         : kind.Fault.ComponentKind is { } wanted && ComponentsOf(kind).Count == 0
             ? $"a component of kind '{wanted}'"
                 + (FixedMembers.Excludes(kind.Fault) ? $" without '{FixedMembers.Section}'" : "")
-                + (Targets is null ? "" : " that supports it")
+                + " that supports it"
         : null;
 
     /// <summary>Returns keys and values as a YAML map.</summary>
@@ -144,18 +143,15 @@ internal sealed class SwarmSpace
         : null;
 
     /// <summary>Returns the scenario's roles. A kind with a leader gives only that, as its other roles vary.</summary>
-    private IEnumerable<string> RolesOf(YamlMap root, KindCatalog kinds)
+    private IEnumerable<string> RolesOf(YamlMap root)
     {
         bool hasLocks = ((root["workload"] as YamlList)?.Items ?? []).Any(item =>
             (item as YamlMap)?["kind"] is YamlScalar { Text: LockWorkload.Name }
         );
-        IEnumerable<IEnumerable<string>> rolesByComponent = Targets?.RolesByComponent
-            ?? ((root["components"] as YamlMap)?.Entries ?? [])
-                .Select(entry => (entry.Value as YamlMap)?.KindIn(kinds))
-                .OfType<ComponentKind>()
-                .Select(kind => kind.Roles);
-        return rolesByComponent
-            .SelectMany(roles => roles.Any(role => role is "leader" or "primary") ? [LeaderRoles] : roles)
+        return Targets
+            .RolesByComponent.SelectMany(roles =>
+                roles.Any(role => role is "leader" or "primary") ? [LeaderRoles] : roles
+            )
             .Concat(hasLocks ? [LockWorkload.HolderRole] : []);
     }
 
@@ -171,9 +167,7 @@ internal sealed class SwarmSpace
                         || ((YamlMap)entry.Value).At(FixedMembers.Section) is not YamlMap
                     )
                     .Select(entry => entry.Key.Text)
-                    .Where(name =>
-                        Targets?.Supporting(kind.Fault).Contains(name, StringComparer.Ordinal) ?? true
-                    ),
+                    .Where(name => Targets.Supporting(kind.Fault).Contains(name, StringComparer.Ordinal)),
             ];
 
     private YamlEntry ToEntry(KeyValuePair<string, string> pair) =>

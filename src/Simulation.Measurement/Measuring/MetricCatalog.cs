@@ -322,18 +322,6 @@ internal static class MetricCatalog
     /// <summary>Returns the metric with this canonical name, or null.</summary>
     public static MetricDefinition? Find(string name) => All.FirstOrDefault(metric => metric.Name == name);
 
-    /// <summary>
-    /// Returns a component's own metrics, such as <c>products-db.reads</c>. The alias <c>db.reads</c> exists if
-    /// no other component name contains that word.
-    /// </summary>
-    /// <param name="component">The component's name.</param>
-    /// <param name="all">The names of all components.</param>
-    public static IEnumerable<MetricDefinition> Of(
-        string component,
-        ComponentKind kind,
-        IReadOnlyList<string> all
-    ) => Of(component, kind, UniqueWordsOf(all));
-
     /// <summary>Returns the words that occur in exactly one of the component names.</summary>
     internal static HashSet<string> UniqueWordsOf(IReadOnlyList<string> components) =>
         [

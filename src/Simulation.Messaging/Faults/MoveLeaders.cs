@@ -55,7 +55,7 @@ internal sealed class MoveLeaders(MoveLeadersOptions options) : Fault
             ComponentKind = MessageBroker.Kind.Name,
             Requires = StoreAbilities.Handover,
             KeysOfOtherKinds = ["to", "shards"],
-            Swarm = new(draw => draw.AtAComponent()) { Order = 67 },
+            Swarm = new(draw => draw.AtAComponent()),
         };
 
     /// <inheritdoc/>

@@ -86,7 +86,9 @@ internal sealed class ClusterDefinition : ModelDefinition<ClusterOptions>
         [
             Headline.Total("invariant violations", "violations").AsAnomaly(),
             Headline.ShortfallEnd("all pods ready again at", "ready", "wanted").Charted("ready pods"),
-            Headline.LongestShortfall("longest time below desired pods", "ready", "wanted").Leading(),
+            Headline
+                .LongestShortfall("longest time with too few pods marked ready", "ready", "wanted")
+                .Leading(),
             Headline.LastEvent(
                 "rollout",
                 DeploymentReconciler.CompletedEvent,

@@ -73,7 +73,7 @@ internal sealed class PipelineDefinition : ModelDefinition<PipelineOptions>
             Headline.P50("p50 result delay", "result-delay").Leading(),
             Headline.Max("max source lag", "lag").Leading().Charted("source lag"),
             Headline.Total("job restarts", "restarts"),
-            Headline.Max("longest step", "step-time"),
+            Headline.Max("longest finished step", "step-time"),
             Headline.Max("most work lost with a worker", "work-lost"),
             Headline.Mean("mean busy workers", "working").Charted("busy workers"),
         ];

@@ -15,9 +15,6 @@ internal sealed record WhiteBoxView(Design Design, IReadOnlyList<WhiteBoxOutcome
     /// <summary>The marker for violations that clients cannot detect.</summary>
     public const string Unseen = "hidden";
 
-    /// <summary>The explanation of the marker.</summary>
-    public const string Legend = TrueOrderView.Legend;
-
     /// <summary>
     /// Returns one view per design, or none if no design violated a checked session guarantee.
     /// </summary>

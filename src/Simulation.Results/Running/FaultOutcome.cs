@@ -61,9 +61,6 @@ public sealed record FaultOutcome(
     /// <summary>The design limits that the run exceeded on the nodes that the fault hit.</summary>
     internal IReadOnlyList<ExceededLimit> ExceededLimits { get; init; } = [];
 
-    /// <summary>The effect, qualified where its stored form would overstate it, or null if that is exact.</summary>
-    internal string? QualifiedEffect { get; init; }
-
     /// <summary>Whether the fault took place.</summary>
     internal FaultStatus Status { get; init; } =
         TouchedNothing ? FaultStatus.NotApplied : FaultStatus.Applied;

@@ -79,7 +79,7 @@ internal static class FaultPreconditions
     {
         if (
             cell.Options.Swarm is not { } swarm
-            || swarm.Chance == default
+            || swarm.Chance is { Millionths: 0 }
             || run.Faults.Any(fault =>
                 fault.Status is FaultStatus.Applied or FaultStatus.Unfinished
                 && SwarmExpansion.IsDrawn(fault.Id, fault.Kind)

@@ -248,6 +248,8 @@ public sealed class ScenarioLoader
             map.Without("params").Without("matrix").Without(ScriptReader.Key)
         );
 
+        written = RemovedKeys.Drop(written, _options.IsStored, _problems);
+
         // A design, a change or a parameter may have added faults.
         written = WithStandardSpelling(products.SetAsideSettings(FaultIds.AddDefaults(written)));
         written = HomeRegion.MoveToFront(OneOffJobs.WithTargets(written, script));
@@ -258,7 +260,7 @@ public sealed class ScenarioLoader
         );
         YamlMap plain = programs.Bind(WithDefaults(new Totals(_problems).Check(expanded)));
         ulong? seed = _options.Seed ?? SeedOf(cell);
-        plain = _options.IsSwarm ? SwarmExpansion.WithBlock(plain, _options.SwarmVersion) : plain;
+        plain = _options.IsSwarm ? SwarmExpansion.WithBlock(plain) : plain;
         _matrixValues ??= CellSettings.ValuesByKey(map["matrix"]);
         var settings = CellSettings.Of(_matrixValues, resolved, cell);
         List<CellValue> label = [.. cell.Telling.Where(pair => pair.Key != "seed").Select(ToCellValue)];

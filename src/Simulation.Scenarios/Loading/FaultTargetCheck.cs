@@ -39,14 +39,6 @@ internal sealed class FaultTargetCheck(
                 CheckTarget(kind, fault, name, target);
             }
         }
-
-        foreach (YamlScalar name in DeclaredNames.ScalarsOf(root.At("swarm.faults")))
-        {
-            if (kinds.FindFault(name.Text) is { } kind)
-            {
-                CheckSomeTarget(kind, name);
-            }
-        }
     }
 
     /// <summary>Returns false if a fault is optional or was drawn by a swarm, which ignores abilities.</summary>
@@ -101,15 +93,11 @@ internal sealed class FaultTargetCheck(
     }
 
     /// <summary>Warns if a fault that chooses its own target has candidates, and fits none of them.</summary>
-    private void CheckSomeTarget(FaultKind kind, YamlScalar name, string? service = null)
+    private void CheckSomeTarget(FaultKind kind, YamlScalar name, string? service)
     {
         PlannedComponent[] candidates =
         [
-            .. components.Where(one =>
-                service is not null ? one.Name == service
-                : kind.ComponentKind is null ? one.Kind.HasLeaders
-                : one.Kind.Name == kind.ComponentKind
-            ),
+            .. components.Where(one => service is null ? one.Kind.HasLeaders : one.Name == service),
         ];
         if (candidates.Length > 0 && !candidates.Any(one => Fits(kind, one)))
         {

@@ -33,17 +33,6 @@ internal sealed class IdleFaultCheck(ScenarioCell cell, YamlMap root, ProblemLis
                 Warn($"fault '{fault.Id}'", found with { Remedy = found.Remedy + OrOptional });
             }
         }
-
-        foreach (YamlScalar name in DeclaredNames.ScalarsOf(root.At("swarm.faults")))
-        {
-            if (
-                cell.Kinds.FindFault(name.Text) is { } kind
-                && CheckKind(kind, name, target: null) is { } found
-            )
-            {
-                Warn($"'{name.Text}'", found);
-            }
-        }
     }
 
     /// <summary>Returns whether a target selects any of the roles that processes can have.</summary>

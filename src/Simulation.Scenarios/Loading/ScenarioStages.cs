@@ -4,10 +4,6 @@ using Simulation.Language.Yaml;
 namespace Simulation.Scenarios.Loading;
 
 /// <summary>The forms that a scenario has while it is loaded, which show where each value came from.</summary>
-/// <remarks>
-/// This is a class because a struct in <see cref="ScenarioCell"/> would load Simulation.Language before an older
-/// program, whose dependency file lacks that assembly, can resolve it.
-/// </remarks>
 /// <param name="Source">The scenario with its parameters.</param>
 /// <param name="Translated">The scenario with standard keys in place of the vendors' names.</param>
 /// <param name="Expanded">The scenario with the keys of its products.</param>

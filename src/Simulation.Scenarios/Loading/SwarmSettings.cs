@@ -21,7 +21,7 @@ internal static class SwarmSettings
     {
         RandomStream random = new RandomStream(cell.Seed).Split("swarm settings");
         if (
-            cell.Options.Swarm is not { Version: > 1, Settings: true }
+            cell.Options.Swarm is not { Settings: true }
             || root.EntryOf("components") is not { Value: YamlMap components } block
             || random.NextBelow(2) == 0
         )

@@ -98,7 +98,13 @@ internal sealed class RunCoverage
         }
 
         // The eligible kinds depend on neither the seed nor the fault period.
-        var space = new SwarmSpace(root, swarm, cell.Kinds, new RandomStream(0), SimTime.Zero, cell.End, () =>
+        var space = new SwarmSpace(
+            root,
+            swarm,
+            cell.Kinds,
+            new RandomStream(0),
+            SimTime.Zero,
+            cell.End,
             new SwarmTargets(cell, root)
         );
         return listed.Concat(space.Kinds.Select(kind => kind.Name));

@@ -43,7 +43,7 @@ internal sealed class ForcedSplitBrain(ForcedSplitBrainOptions options) : Fault
         {
             Class = FaultClass.Store,
             Requires = StoreAbilities.ForcedPromotion,
-            Swarm = new(draw => draw) { Order = 45 },
+            Swarm = new(draw => draw),
         };
 
     /// <inheritdoc/>

@@ -48,7 +48,7 @@ internal sealed class MembershipChange(MembershipChangeOptions options) : Fault
             CompletionNames = [RaftStore.MembersChanged],
             ComponentKind = KvStore.Kind.Name,
             Requires = StoreAbilities.MemberChanges,
-            Swarm = new(draw => draw.AtAComponent()) { Order = 46 },
+            Swarm = new(draw => draw.AtAComponent()),
         };
 
     /// <inheritdoc/>

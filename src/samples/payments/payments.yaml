@@ -35,6 +35,6 @@ workload:
     keys: {count: 1} # each key counts its values separately, so one key gives unique order numbers
     mix: {write: 100%}
 
-swarm: {version: 2, faults: [partition, crash, pause, latency]}
+swarm: {faults: [partition, crash, pause, latency]}
 liveness: {heal-at: 50s, must-progress-within: 10s}
 reached: [order-paid]

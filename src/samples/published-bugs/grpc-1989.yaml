@@ -24,5 +24,5 @@ components:
 workload:
   - {name: visitors, target: client, rate: 1/s, mix: {write: 100%}, timeout: 3s}
 
-swarm: {version: 2}
+swarm: {}
 liveness: {heal-at: 90s, must-progress-within: 59s}

@@ -22,5 +22,5 @@ components:
 workload:
   - {name: visitors, target: client, rate: 3/s, mix: {write: 100%}, timeout: 5s}
 
-swarm: {version: 2, faults: [crash, pause, partition, latency]}
+swarm: {faults: [crash, pause, partition, latency]}
 liveness: {heal-at: 15s, must-progress-within: 14s}

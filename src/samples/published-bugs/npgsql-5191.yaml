@@ -23,5 +23,5 @@ components:
 workload:
   - {name: visitors, target: client, rate: 1/s, mix: {write: 100%}, timeout: 5s}
 
-swarm: {version: 2, faults: [latency, packet-loss]}
+swarm: {faults: [latency, packet-loss]}
 liveness: {heal-at: 20s, must-progress-within: 19s}

@@ -35,5 +35,5 @@ components:
 workload:
   - {name: buyers, target: shop, rate: 5/s, mix: {write: 100%}}
 
-swarm: {version: 2, at: 2s, faults: [pause, latency]}
+swarm: {at: 2s, faults: [pause, latency]}
 liveness: {heal-at: 22s, must-progress-within: 7s}

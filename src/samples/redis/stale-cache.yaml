@@ -30,7 +30,7 @@ components:
 workload:
   - {name: visitors, target: shop, rate: 30/s, keys: {count: 1}, mix: {read: 70%, write: 30%}}
 
-swarm: {version: 2, at: 2s, faults: [latency]}
+swarm: {at: 2s, faults: [latency]}
 liveness: {heal-at: 10s, must-progress-within: 4s}
 expect:
   - that: history(visitors) is linearizable

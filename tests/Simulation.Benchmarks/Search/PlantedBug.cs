@@ -11,19 +11,10 @@ namespace Simulation.Benchmarks.Search;
 /// <summary>The ways to search for a bug.</summary>
 internal enum SearchKind
 {
-    /// <summary>Consecutive seeds with version 1 of the draw.</summary>
-    V1,
+    /// <summary>Consecutive seeds.</summary>
+    Seeds,
 
-    /// <summary>Consecutive seeds with version 2 of the draw.</summary>
-    V2,
-
-    /// <summary>Consecutive seeds with version 3 of the draw.</summary>
-    V3,
-
-    /// <summary>Consecutive seeds with version 4 of the draw.</summary>
-    V4,
-
-    /// <summary>Coverage-guided search with version 2 of the draw.</summary>
+    /// <summary>Coverage-guided search.</summary>
     Guided,
 }
 
@@ -80,13 +71,6 @@ internal sealed class PlantedBug
     public IEnumerable<SearchResult> Search(SearchKind kind, ulong firstSeed)
     {
         var guide = new GuidedSearch(firstSeed, cells: 1);
-        int version = kind switch
-        {
-            SearchKind.V1 => 1,
-            SearchKind.V3 => 3,
-            SearchKind.V4 => 4,
-            _ => 2,
-        };
         TimeSpan cpu = TimeSpan.Zero;
         int done = 0;
         while (true)
@@ -98,7 +82,7 @@ internal sealed class PlantedBug
             foreach (TrialDraw draw in draws)
             {
                 TimeSpan start = Environment.CpuUsage.TotalTime;
-                RunResult run = Run(_buggy, draw, version);
+                RunResult run = Run(_buggy, draw);
                 if (kind == SearchKind.Guided)
                 {
                     guide.Learn(draw, RunCoverage.Of(run).Map);
@@ -106,7 +90,7 @@ internal sealed class PlantedBug
 
                 cpu += Environment.CpuUsage.TotalTime - start;
                 done++;
-                bool isFound = FailureSignature.Of(run) is not null && Passes(Control, draw, version);
+                bool isFound = FailureSignature.Of(run) is not null && Passes(Control, draw);
                 yield return new SearchResult(isFound, done, cpu);
                 if (isFound)
                 {
@@ -116,8 +100,8 @@ internal sealed class PlantedBug
         }
     }
 
-    private static bool Passes(string? text, TrialDraw draw, int version) =>
-        text is null || FailureSignature.Of(Run(text, draw, version)) is null;
+    private static bool Passes(string? text, TrialDraw draw) =>
+        text is null || FailureSignature.Of(Run(text, draw)) is null;
 
     private static IEnumerable<PlantedBug> Of(string name, string text) =>
         !text.Contains("\nscript:", StringComparison.Ordinal)
@@ -131,11 +115,11 @@ internal sealed class PlantedBug
                     text.Replace("bug: none", "bug: " + bug, StringComparison.Ordinal)
                 ));
 
-    private static RunResult Run(string text, TrialDraw draw, int version) =>
-        ScenarioRunner.Run(Load(text, draw, version)[0], new RunOptions { NamesObserved = false });
+    private static RunResult Run(string text, TrialDraw draw) =>
+        ScenarioRunner.Run(Load(text, draw)[0], new RunOptions { NamesObserved = false });
 
     /// <summary>Returns the cells of a scenario with the random faults of a trial.</summary>
-    public static IReadOnlyList<ScenarioCell> Load(string text, TrialDraw draw, int version)
+    public static IReadOnlyList<ScenarioCell> Load(string text, TrialDraw draw)
     {
         var options = new LoadOptions
         {
@@ -143,7 +127,6 @@ internal sealed class PlantedBug
             ReadFile = _ => null,
             Seed = draw.Seed,
             IsSwarm = true,
-            SwarmVersion = version,
             Mutations = draw.Mutations,
         };
         LoadResult loaded = ScenarioLoader.Load("planted.yaml", text, options);

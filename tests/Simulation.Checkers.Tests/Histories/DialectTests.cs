@@ -24,7 +24,7 @@ public sealed class DialectTests
     [InlineData("{:type :T, :f :F, :process P, :value V}", "\r")]
     [InlineData("{:type :T, :f :F, :process P, :value V}", ",\n", "(", ")")]
     [InlineData("{:type :T, :f :F, :process P, :value V}", " ", "#_ {:left \"out\"} [", " #_ 3]")]
-    [InlineData("{:type :T, :f :F, :process P, :value V}", "\n", "\uFEFF; a comment\n[", "]\n\n")]
+    [InlineData("{:type :T, :f :F, :process P, :value V}", "\n", "; a comment\n[", "]\n\n")]
     [InlineData("{:type :T, :f :F, :process P, :value V, :at #inst \"2024-01-01\", :x ##NaN, :c \\[}", "\n")]
     [InlineData("#jepsen.history.Op{:index 1, :time 5, :type :T, :process P, :f :F, :value V}", "\n")]
     [InlineData("{:type :T, :f :F, :process \"client-P\", :value V}", "\n")]

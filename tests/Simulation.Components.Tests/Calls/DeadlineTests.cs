@@ -4,7 +4,6 @@ using Simulation.Components.Transactions;
 using Simulation.DataTier.Caches;
 using Simulation.DataTier.Derived;
 using Simulation.DataTier.Sharding;
-using Simulation.DataTier.Sharding.Indexing;
 using Simulation.DataTier.Transactions;
 using Simulation.DataTier.Transactions.Deployment;
 using Simulation.Histories;
@@ -68,17 +67,6 @@ public sealed class DeadlineTests
                     RunsOn = ["n1", "n2", "n3"],
                     Shards = 3,
                     Replication = new ShardReplicationOptions { Factor = 1 },
-                }
-            ),
-        ["database, by transactions"] = deployment =>
-            Deploy(
-                Database.Kind,
-                deployment,
-                new DatabaseOptions
-                {
-                    RunsOn = ["n1", "n2", "n3"],
-                    Isolation = "serializable",
-                    Index = new IndexOptions { Kind = IndexKind.Global, Update = IndexUpdate.Transactional },
                 }
             ),
     };

@@ -94,7 +94,7 @@ public sealed class GroupFaultTests
 
         Assert.NotEqual("", FaultScenario.UnmetExpectations(run));
         Assert.Matches(
-            "^1 leader cut off, 1 replica promoted, .*two leaders from 3.0s, until 6.",
+            "^1 leader cut off in part, 1 replica promoted, .*two leaders from 3.0s, until 6.",
             run.Faults[0].Effect
         );
     }

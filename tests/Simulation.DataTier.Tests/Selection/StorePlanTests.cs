@@ -68,7 +68,7 @@ public sealed class StorePlanTests
         "no 'isolation'"
     )]
     [InlineData(Asynchronous, "swarm: {faults: [add-shard], chance: 100%}", "own faults do too")]
-    [InlineData("product: etcd", "swarm: {version: 2, faults: [move-leaders]}", "never draws 'move-leaders'")]
+    [InlineData("product: etcd", "swarm: {faults: [move-leaders]}", "never draws 'move-leaders'")]
     [InlineData("product: etcd", "swarm: {faults: [crash, pause], without: [crash]}", "'without' lists it")]
     public void A_fault_that_cannot_act_gets_a_warning(string component, string blocks, string message) =>
         AssertWarns(Load(component, blocks), message);

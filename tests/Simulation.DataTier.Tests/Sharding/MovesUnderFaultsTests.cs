@@ -91,7 +91,7 @@ seed: {{{seed}}}
 topology:
   regions: {dc: {zones: [a, b, c], nodes: 6}}
   links: [{within: [dc], latency: {p50: 5ms, p99: 30ms}}]
-swarm: {version: 2, at: 5s, faults: [crash, pause, partition], chance: 90%}
+swarm: {at: 5s, faults: [crash, pause, partition], chance: 90%}
 liveness: {heal-at: 16s, must-progress-within: {{{recoverySeconds}}}s}
 """,
             }.AssertHolds("lost_writes == 0", $"history(u) is {model}");

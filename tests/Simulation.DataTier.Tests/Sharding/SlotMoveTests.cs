@@ -207,7 +207,7 @@ public sealed class SlotMoveTests
                     Extra = $$$"""
                         seed: {{{seed}}}
                         topology: {regions: {dc: {nodes: 10}}, links: [{within: [dc], latency: {p50: 5ms, p99: 30ms}}]}
-                        swarm: {version: 2, at: 5s, faults: [crash, pause, partition], chance: 60%}
+                        swarm: {at: 5s, faults: [crash, pause, partition], chance: 60%}
                         liveness: {heal-at: 15s, must-progress-within: 14s}
                         """,
                 }

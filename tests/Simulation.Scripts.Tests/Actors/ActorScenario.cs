@@ -57,7 +57,6 @@ internal static class ActorScenario
                     Sets = sets,
                     Seed = (ulong)seed,
                     IsSwarm = true,
-                    SwarmVersion = 4,
                 }
             )
             .Cells.Single();

@@ -252,7 +252,7 @@ public sealed class CassandraUpdateTests
         int starvedCount = 0;
         foreach (int seed in TestScale.Seeds(30))
         {
-            string swarm = $"\nseed: {seed}\nswarm: {{version: 2, chance: 70%, faults: [{faults}]}}";
+            string swarm = $"\nseed: {seed}\nswarm: {{chance: 70%, faults: [{faults}]}}";
             RunResult run = TestScenario.RunWithNamedModels(TestScenario.Load(text + swarm)[0]);
 
             // A restarted node refuses clients for 8 s, so repeated crashes of all nodes leave nothing to check.

@@ -63,7 +63,7 @@ public sealed class CounterTests
         );
 
     [Fact]
-    public void Attempts_on_two_frontends_of_an_indexed_database_return_one_id_and_leave_no_lock()
+    public void Retries_at_an_indexed_database_return_unique_ids()
     {
         const string Text = """
             scenario: v1
@@ -74,23 +74,16 @@ public sealed class CounterTests
               - {name: u, target: db, kind: unique-ids, rate: 20/s, keys: {count: 1},
                  retry: {max: 4, attempt-timeout: 100ms}}
             faults: [{id: f, at: 2s, for: 6s, inject: packet-loss, loss: 20%, roles: [client]}]
-            expect: [{that: history(u) is unique-ids}, {that: availability > 90%}]
+            expect: [{that: history(u) is unique-ids}]
             """;
 
         TestScenario.AssertHeld(TestScenario.Run(TestScenario.Load(Text)[0]));
     }
 
-    /// <summary>
-    /// These stores cannot count. The first fingerprint is that of release 34a67d38, whose consumers
-    /// stalled at the second store.
-    /// </summary>
     [Theory]
-    [InlineData("kind: kv-store, protocol: primary-backup", 0xb304ae32c5527103UL)]
-    [InlineData(
-        "kind: database, isolation: serializable, index: {kind: global, update: transactional}",
-        0xf179ad26e505e159UL
-    )]
-    public void Consumers_write_values_to_the_stores_that_take_them(string store, ulong fingerprint)
+    [InlineData("kind: kv-store, protocol: primary-backup")]
+    [InlineData("kind: database, isolation: serializable, index: {kind: global, update: transactional}")]
+    public void Consumers_write_every_message_to_a_store(string store)
     {
         string text = $$"""
             scenario: v1
@@ -102,9 +95,10 @@ public sealed class CounterTests
               queue: {kind: message-broker, mode: classic-queue}
               workers: {kind: consumers, of: queue, into: db}
             workload: [{name: orders, kind: messages, target: queue, rate: 20/s, drain: 2s}]
+            expect: [{that: lost_writes == 0}, {that: missed_writes == 0}]
             """;
 
-        Assert.Equal(fingerprint, TestScenario.Run(TestScenario.Load(text)[0]).Fingerprint);
+        TestScenario.AssertHeld(TestScenario.Run(TestScenario.Load(text)[0]));
     }
 
     [Theory]

@@ -249,7 +249,7 @@ public sealed class ServerDiskTests
     [SlowFact]
     public void A_swarm_draws_only_the_disk_faults_that_apply()
     {
-        string text = Orders("postgres", "replicas: 3", "swarm: {version: 3}");
+        string text = Orders("postgres", "replicas: 3", "swarm: {}");
 
         FaultKind[] drawn =
         [

@@ -78,7 +78,7 @@ public sealed class ServerInputTests
 
     [Theory]
     [InlineData("faults: [{id: f, at: 1s, inject: bit-rot}]", "files of the real server")]
-    [InlineData("swarm: {faults: [compaction-stall]}", "files of the real server")]
+    [InlineData("swarm: {faults: [compaction-stall]}", "never draws")]
     [InlineData("expect: [{that: never leader-elected}]", "cannot fail")]
     public void An_experiment_that_a_single_server_cannot_take_gets_a_warning(string block, string message) =>
         Assert.Contains(

@@ -14,8 +14,6 @@ internal sealed class FolderGraph
 
     public FolderGraph(IReadOnlyList<(string File, SyntaxNode Root)> trees)
     {
-        // Forwarders are parts of types that other folders declare, so they would appear as cycles.
-        trees = [.. trees.Where(tree => !tree.File.Contains("/Compatibility/", StringComparison.Ordinal))];
         foreach ((string file, SyntaxNode root) in trees)
         {
             _uses.TryAdd(SourceTrees.FolderOf(file), new(StringComparer.Ordinal));

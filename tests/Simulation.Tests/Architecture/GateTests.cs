@@ -36,7 +36,6 @@ public sealed partial class GateTests
                 "Simulation.Components/Extensions/UserAssembly.cs",
                 "Simulation.Runtime/ApplicationLoadContext.cs",
                 // Only simlab's own assemblies, in the program's folder.
-                "Simulation.Scenarios/Compatibility/SplitAssemblies.cs",
             ],
             Repository.SourceFiles.Where(file => LoadsCode().IsMatch(Repository.Source(file)))
         );
@@ -78,7 +77,6 @@ public sealed partial class GateTests
                 "Simulation.Runtime/RuntimeConfig.cs",
                 "Simulation.Runtime/ScratchFolder.cs",
                 // Only simlab's own assemblies, in the program's folder.
-                "Simulation.Scenarios/Compatibility/SplitAssemblies.cs",
                 // The SQL files of servers, after the gate for user code has allowed them.
                 "Simulation.Scenarios/Loading/ProgramBinder.cs",
                 // The search for installed servers.

@@ -212,7 +212,7 @@ public sealed class ImportTests
     [Theory]
     [InlineData("Simulation.Checkers")]
     [InlineData("Simulation.Histories")]
-    public void Histories_and_checkers_take_only_time_invariants_and_archives_from_the_kernel(string project)
+    public void Histories_and_checkers_take_only_time_invariants_and_streams_from_the_kernel(string project)
     {
         IEnumerable<string> imports = Repository
             .SourceFiles.Where(file => file.StartsWith(project + "/", StringComparison.Ordinal))
@@ -225,6 +225,7 @@ public sealed class ImportTests
             {
                 "using Simulation.Kernel;",
                 "using Simulation.Kernel.Archives;",
+                "using Simulation.Kernel.Streams;",
                 "using Simulation.Kernel.Time;",
             },
             imports.ToHashSet()

@@ -2,8 +2,7 @@ namespace Simulation.Tests.Architecture;
 
 /// <summary>
 /// The accepted violations of architecture rules. Do not add to this list. In these projects, types in different
-/// namespaces refer to each other, such as <c>World</c> and <c>Process</c>, and moving them would break compiled
-/// user libraries.
+/// namespaces refer to each other, such as <c>World</c> and <c>Process</c>.
 /// </summary>
 internal static class KnownViolations
 {

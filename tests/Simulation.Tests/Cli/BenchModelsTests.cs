@@ -82,25 +82,17 @@ public sealed class BenchModelsTests
     public void Traffic_counts_only_the_bytes_between_clouds() =>
         Assert.InRange(CostOf("eventual", Triangle).CrossingBytes / (1024 / 2 * 4 / 3.0), 1, 1.45);
 
-    // A local read is one message of 1 ms, or one operation of 2 ms. The clients are spread evenly.
+    // A local read is one operation of 2 ms. The clients are spread evenly.
     [SlowTheory]
-    [InlineData(5, 1, false, 1_000)]
-    [InlineData(3, 2, false, 1_000)]
-    [InlineData(5, 1, true, 500)]
-    [InlineData(3, 2, true, 500)]
-    public void Local_read_capacity_is_that_of_all_nodes(
-        int replicas,
-        int shards,
-        bool chargesOperations,
-        int perNode
-    )
+    [InlineData(5, 1, 500)]
+    [InlineData(3, 2, 500)]
+    public void Local_read_capacity_is_that_of_all_nodes(int replicas, int shards, int perNode)
     {
         LevelSetup setup = SetupOf("eventual", Triangle) with
         {
             Replicas = replicas,
             Shards = shards,
             ReadPercent = 100,
-            ChargesOperations = chargesOperations,
         };
 
         LevelCapacity capacity = new ThroughputSearch(setup, RunnerOf(setup)).Measure(

@@ -248,12 +248,6 @@ public sealed partial class ChangedModelTests
         StoredProject project = new(release);
         foreach (string run in project.ReleasedRuns)
         {
-            // The model has changed since the other releases. For these, another load simulates a change.
-            if (release is "34a67d38" or "a91a040b" or "7ebf9f9f" or "d017478d" or "a77aa22e" or "9cf8b0b0")
-            {
-                project.Edit($"{run}/{Scenario}", "30/s", "41/s");
-            }
-
             string today = InProcessCli
                 .Run("", "run", $"{run}/{Scenario}", "--no-report", "-o", "json")
                 .Output;

@@ -127,14 +127,14 @@ public sealed class CheckCommandTests : IDisposable
     }
 
     [Fact]
-    public void Invalid_UTF_8_is_rejected_with_line_and_column()
+    public void Invalid_UTF_8_is_rejected()
     {
         string path = Path.Combine(Cases, "windows-1252-keys.jsonl");
 
         int exit = Check(path, "--model", "linearizable");
 
         Assert.Equal((int)ExitCode.WrongInput, exit);
-        Assert.Equal([$"{path}:1:60: error: invalid UTF-8: save the file as UTF-8 text"], Lines(_error));
+        Assert.Equal([$"simlab: {path}: the text is not UTF-8: save the file as UTF-8 text"], Lines(_error));
     }
 
     [Theory]

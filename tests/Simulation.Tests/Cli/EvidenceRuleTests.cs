@@ -33,7 +33,7 @@ public sealed class EvidenceRuleTests
     [InlineData(Idle + "expect: [{that: lost_writes > 0}]", 1)]
     [InlineData(Optional + Passes, 0)]
     [InlineData(Passes + "faults: [{id: f, at: 1s, inject: clock-skew, nodes: [a], offset: 1ms}]", 0)]
-    [InlineData(Passes + "swarm: {version: 2, faults: [move-leaders]}", 2)]
+    [InlineData(Passes + "swarm: {faults: [move-leaders]}", 2)]
     [InlineData(Passes + "swarm: {chance: 0.0001%}", 0)]
     public void A_run_passes_only_if_its_written_faults_took_place(string rest, int exit) =>
         AssertExit(exit, Run(rest));

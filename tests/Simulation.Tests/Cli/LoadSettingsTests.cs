@@ -63,7 +63,15 @@ public sealed class LoadSettingsTests
     public void Every_setting_reaches_a_trial_of_a_stored_sweep() =>
         AssertSameNames(
             // A sweep has no real runs and no metrics of its own.
-            [.. FileAccess, .. Permissions, "RealPath", "IsBesideReal", "Metrics", "MeasuresLoad"],
+            [
+                .. FileAccess,
+                .. Permissions,
+                "RealPath",
+                "IsBesideReal",
+                "IsStored",
+                "Metrics",
+                "MeasuresLoad",
+            ],
             LostBy(source => [StoreSweep(source).RunnableSource(0)])
         );
 

@@ -49,7 +49,7 @@ public sealed class SharedFlagTests
 
     [Fact]
     public void Every_command_that_loads_a_scenario_has_all_loading_flags() =>
-        AssertExactlyTheseHave(Loading, new ScenarioFlags().All, anyOf: ["--set", "--params", "--yes"]);
+        AssertExactlyTheseHave(Loading, new ScenarioFlags(runLimit: null).All, anyOf: ["--set", "--params"]);
 
     [Fact]
     public void Every_command_that_runs_a_batch_has_all_batch_flags() =>
@@ -100,13 +100,12 @@ public sealed class SharedFlagTests
             "--set=a=1",
             "--params=p.yaml",
             "--extension=e.dll",
-            "--no-extensions",
-            "--yes"
+            "--no-extensions"
         );
 
         Assert.Equal(
-            ("a=1", "p.yaml", "e.dll", true),
-            (source.Sets.Single(), source.ParamsPath, source.Extensions.Single(), source.IsLargeMeant)
+            ("a=1", "p.yaml", "e.dll"),
+            (source.Sets.Single(), source.ParamsPath, source.Extensions.Single())
         );
         Assert.NotNull(source.ExtensionsRefused);
         Assert.Null(plain.ExtensionsRefused);
@@ -171,19 +170,10 @@ public sealed class SharedFlagTests
     }
 
     [Theory]
-    [InlineData("100", 100, true)]
-    [InlineData("100..100", 100, false)]
-    [InlineData("1", 1, false)]
-    public void A_sweep_warns_that_a_single_number_is_one_seed(string seeds, ulong first, bool warns)
-    {
-        (ScenarioSource source, string error) = FirstLoad("sweep", "--seeds", seeds);
-
-        Assert.Equal(first, source.Seed);
-        Assert.Equal(
-            warns,
-            error.Contains("runs only seed 100; for 100 seeds, use --seeds 1..100", StringComparison.Ordinal)
-        );
-    }
+    [InlineData("100", 1)]
+    [InlineData("100..100", 100)]
+    public void A_sweep_starts_at_seed_1_unless_it_gets_a_range(string seeds, ulong first) =>
+        Assert.Equal(first, FirstLoad("sweep", "--seeds", seeds).Item1.Seed);
 
     private static RunWishes Record(List<ulong> seeds, PlannedRun run, RunWishes options)
     {

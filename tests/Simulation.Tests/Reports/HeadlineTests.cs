@@ -165,7 +165,7 @@ public sealed class HeadlineTests
             15e9
         );
         Assert.Equal("never", Find(1, "all pods ready again at").Text);
-        Assert.True(Find(1, "longest time below desired pods").IsLowerBound);
+        Assert.True(Find(1, "longest time with too few pods marked ready").IsLowerBound);
     }
 
     [Fact]

@@ -239,7 +239,7 @@ public sealed class WorkbenchTests
             RerunRequest request,
             Action<int> onProgress,
             CancellationToken cancel
-        ) => throw new NotSupportedException();
+        ) => Task.FromResult(new Rerun(null, "", ["not repeated"]));
 
         public async Task<FinishedRun> RunAsync(
             string text,

@@ -33,7 +33,6 @@ internal sealed class AtomicCommit(
     DatabaseMetrics metrics
 )
 {
-    private readonly LosingAttempts _losingAttempts = new(options);
     private readonly DecisionJournal _journal = new(context.Disk);
     private readonly TrueTimeClock _clock = new(options.Clock, context.Address);
     private readonly IsolationLevel _isolation = options.Level;
@@ -392,7 +391,8 @@ internal sealed class AtomicCommit(
     {
         if (session.Phase == SessionPhase.CommittingAlone && !(isCommit && options.IsSpanner))
         {
-            if (!isCommit && session.AbortReasonText is null && _losingAttempts.Add(session))
+            // Another attempt has committed. The shard's probe would free these locks too late for a hot key.
+            if (!isCommit && session.AbortReasonText is null)
             {
                 rollback.RollBackShards(session);
             }

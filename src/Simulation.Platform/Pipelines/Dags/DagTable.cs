@@ -26,7 +26,7 @@ internal static class DagTable
             [
                 new("done", new TableValue.Count(done)),
                 new("failed", new TableValue.Count(failed), IsBad: failed > 0),
-                new("longest step", new TableValue.Length(numbers.Length("step-time", "max"))),
+                new("longest finished step", new TableValue.Length(numbers.Length("step-time", "max"))),
                 new("workers lost", new TableValue.Count(numbers.Of("workers-lost"))),
                 new("saved on notice", new TableValue.Count(numbers.Of("saved-on-notice"))),
                 new("largest loss of work", new TableValue.Length(numbers.Length("work-lost", "max"))),

@@ -64,9 +64,7 @@ internal static class FaultBlocks
     private static Cell EffectOf(FaultOutcome fault) =>
         fault switch
         {
-            { Status: FaultStatus.Applied, TouchedNothing: false } => new(
-                fault.QualifiedEffect ?? fault.Effect
-            ),
+            { Status: FaultStatus.Applied, TouchedNothing: false } => new(fault.Effect),
             { IsUnused: true } => new("not started by the script", Tone.Quiet),
             { Status: FaultStatus.Applied } => new("applied, without effect", Tone.Doubtful),
             { Reason: "" } => new("no effect, so this fault tested nothing", Tone.Doubtful),

@@ -18,7 +18,7 @@ public sealed class DualWriteTests
     {
         lab.Node("broker", Broker).Env("Database", lab.Sqlite("topic"));
         lab.Node("orders", Orders).Env("Database", lab.Sqlite("db")).Env("Publishing", publishing);
-        lab.Faults.Swarm(until: TimeSpan.FromSeconds(30), version: 2);
+        lab.Faults.Swarm(until: TimeSpan.FromSeconds(30));
 
         using HttpClient http = Web.CreateClient();
         for (int order = 1; lab.Now < TimeSpan.FromSeconds(30); order++)

@@ -22,7 +22,7 @@ public sealed class LeaseTests
     {
         lab.Node("storage", Storage).Env("Fencing", usesFencing.ToString());
         lab.Node("worker", Worker).On("w1", "w2");
-        lab.Faults.Swarm(until: TimeSpan.FromSeconds(40), version: 2, "pause", "partition", "latency");
+        lab.Faults.Swarm(until: TimeSpan.FromSeconds(40), "pause", "partition", "latency");
 
         await Task.Delay(TimeSpan.FromSeconds(45));
         using var http = new HttpClient();

@@ -16,7 +16,7 @@ public sealed class PaymentTests
             .Env("ConnectionStrings__Ledger", lab.Sqlite("ledger"))
             .Env("Deduplicate", deduplicates.ToString());
         lab.App("shop", "Shop.dll").Env("Bank", "http://bank:8080");
-        lab.Faults.Swarm(until: TimeSpan.FromSeconds(40), version: 3);
+        lab.Faults.Swarm(until: TimeSpan.FromSeconds(40));
 
         using HttpClient http = Web.CreateClient();
         for (int order = 1; lab.Now < TimeSpan.FromSeconds(40); order++)

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Data.Common;
+using System.IO.Compression;
 using System.Net;
 using System.Security.Claims;
 using System.Security.Cryptography;
@@ -18,6 +19,12 @@ public static class RegistryPrograms
         Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
         Pause();
         WriteLine(Convert.ToHexString(Encoding.GetEncoding("windows-1252").GetBytes("€ä")));
+    }
+
+    public static void TruncatedGzip()
+    {
+        using var stream = new GZipStream(new MemoryStream([0x1F, 0x8B, 8]), CompressionMode.Decompress);
+        WriteLine(Outcome(() => stream.CopyTo(Stream.Null)));
     }
 
     public static void TypeAttributes()

@@ -53,7 +53,7 @@ public sealed class IdleExperimentTests
     [Theory]
     [InlineData(Cassandra, "expect: [{that: never failover}]", "cannot fail")]
     [InlineData(Patroni, "reached: [resharding-done]", "always fails")]
-    [InlineData(Cassandra, "swarm: {faults: [leader-kill]}", "no component has a leader")]
+    [InlineData(Cassandra, "swarm: {faults: [leader-kill]}", "a component with a leader")]
     [InlineData(Etcd, "swarm: {faults: [move-leaders]}", "never draws")]
     [InlineData(Patroni, "designs: {a: {}, b: {components: {dbb: {product: etcd}}}}", "did you mean 'db'?")]
     [InlineData(

@@ -188,7 +188,7 @@ public sealed class FaultTriggerTests
 
     [Theory]
     [InlineData("")]
-    [InlineData("swarm: {version: 2}")]
+    [InlineData("swarm: {}")]
     public void Faults_that_wait_for_each_other_are_an_error(string swarm)
     {
         string text = WithFaults(

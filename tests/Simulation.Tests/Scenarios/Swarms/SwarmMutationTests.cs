@@ -103,9 +103,10 @@ public sealed class SwarmMutationTests
 
         Assert.NotEqual(one.LoadFingerprint, two.LoadFingerprint);
         Assert.Equal(
-            one.Faults.Select(fault => (fault.Id, fault.Start)),
-            two.Faults.Select(fault => (fault.Id, fault.Start))
+            Load(Text, 5, []).Faults.Select(fault => fault.At),
+            Load(other, 5, []).Faults.Select(fault => fault.At)
         );
+        Assert.Equal(one.Faults.Select(fault => fault.Id), two.Faults.Select(fault => fault.Id));
     }
 
     [SlowTheory]
@@ -114,13 +115,13 @@ public sealed class SwarmMutationTests
     {
         string path = Repository.PathOf(file);
         string text = File.ReadAllText(path);
-        LoadResult plain = Load(path, text, version: null, []);
-        LoadResult swarm = Load(path, text + "\n", version: 2, []);
+        LoadResult plain = Load(path, text, isSwarm: false, []);
+        LoadResult swarm = Load(path, text + "\n", isSwarm: true, []);
 
         Assert.True(plain.Cells.Count > 0 || swarm.Cells.Count == 0);
         for (int mutation = 1; mutation <= 5 && plain.Cells.Count > 0; mutation++)
         {
-            LoadResult mutant = Load(path, text, version: 1 + (mutation % 2), [mutation, mutation]);
+            LoadResult mutant = Load(path, text, isSwarm: true, [mutation, mutation]);
 
             Assert.True(mutant.Cells.Count > 0, RenderProblems(mutant, text));
         }
@@ -144,7 +145,7 @@ public sealed class SwarmMutationTests
         return loaded.Cells[0];
     }
 
-    private static LoadResult Load(string path, string text, int? version, IReadOnlyList<int> mutations) =>
+    private static LoadResult Load(string path, string text, bool isSwarm, IReadOnlyList<int> mutations) =>
         ScenarioLoader.Load(
             path,
             text,
@@ -153,8 +154,7 @@ public sealed class SwarmMutationTests
                 Kinds = LabCatalog.Kinds,
                 ReadFile = file => File.Exists(file) ? File.ReadAllText(file) : null,
                 Seed = 9,
-                IsSwarm = version is not null,
-                SwarmVersion = version,
+                IsSwarm = isSwarm,
                 Mutations = mutations,
                 IsLargeMeant = true,
             }

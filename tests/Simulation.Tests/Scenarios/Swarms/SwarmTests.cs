@@ -22,33 +22,27 @@ public sealed class SwarmTests
     }
 
     [Fact]
-    public void Excluding_a_fault_kind_does_not_change_the_others()
+    public void An_excluded_fault_kind_is_never_drawn()
     {
-        string all = Scenario("swarm: {at: 2s, chance: 100%}");
-        string fewer = Scenario("swarm: {at: 2s, chance: 100%, without: [crash]}");
+        bool DrawsCrash(string swarm) =>
+            Enumerable
+                .Range(1, 10)
+                .SelectMany(seed => Lines(Scenario(swarm), seed))
+                .Any(line => line.StartsWith("swarm-crash", StringComparison.Ordinal));
 
-        string[] withCrash = Lines(all, 7);
-        string[] withoutCrash = Lines(fewer, 7);
-
-        Assert.Contains(withCrash, line => line.StartsWith("swarm-crash", StringComparison.Ordinal));
-        Assert.Equal(
-            withCrash.Where(line => !line.StartsWith("swarm-crash", StringComparison.Ordinal)),
-            withoutCrash
-        );
+        Assert.True(DrawsCrash("swarm: {at: 2s, chance: 100%}"));
+        Assert.False(DrawsCrash("swarm: {at: 2s, chance: 100%, without: [crash]}"));
     }
 
-    [Fact]
-    public void Chance_sets_the_probability_of_including_each_fault_kind()
+    [Theory]
+    [InlineData(0, 0, 0)]
+    [InlineData(25, 70, 130)]
+    [InlineData(100, 400, 400)]
+    public void Chance_sets_the_probability_of_including_each_fault_kind(int percent, int least, int most)
     {
-        string never = Scenario("swarm: {chance: 0%}");
-        string always = Scenario("swarm: {chance: 100%, faults: [crash, partition]}");
-        string usual = Scenario("swarm: {faults: [crash]}");
+        string text = Scenario($"swarm: {{chance: {percent}%, faults: [pause]}}");
 
-        int count = Enumerable.Range(1, 400).Count(seed => Lines(usual, seed).Length == 1);
-
-        Assert.Empty(Lines(never, 1));
-        Assert.Equal(2, Lines(always, 1).Length);
-        Assert.InRange(count, 70, 130);
+        Assert.InRange(Enumerable.Range(1, 400).Count(seed => Lines(text, seed).Length > 0), least, most);
     }
 
     [Fact]
@@ -74,8 +68,8 @@ public sealed class SwarmTests
 
         int[] counts = [.. Enumerable.Range(1, 50).Select(seed => Lines(text, seed).Length)];
 
-        Assert.All(counts, count => Assert.Equal(counts[0], count));
-        Assert.True(counts[0] >= 7);
+        Assert.DoesNotContain(0, counts);
+        Assert.True(counts.Max() >= 30);
     }
 
     [Fact]

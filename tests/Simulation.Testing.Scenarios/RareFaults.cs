@@ -1,0 +1,30 @@
+using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Yaml;
+
+namespace Simulation.Testing;
+
+/// <summary>Repeats the trials of a bundled swarm that once found a bug.</summary>
+public static class RareFaults
+{
+    /// <summary>Runs a bundled scenario with the faults of a file in <c>tests/data/cases/rare-faults</c>.</summary>
+    public static RunResult Run(string scenario, string faults, int seed, params string[] sets) =>
+        TestScenario.Run(
+            TestScenario
+                .Load(
+                    ScenarioDocument
+                        .Parse(File.ReadAllText(Repository.PathOf("scenarios", scenario + ".yaml")))
+                        .Without("swarm")
+                        .Without("matrix.seed")
+                        .With("seed", $"{seed}")
+                        .With(
+                            "faults",
+                            File.ReadAllText(
+                                Repository.PathOf("tests", "data", "cases", "rare-faults", faults + ".yaml")
+                            )
+                        )
+                        .Text,
+                    sets
+                )
+                .Single()
+        );
+}

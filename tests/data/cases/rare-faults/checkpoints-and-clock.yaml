@@ -1,0 +1,12 @@
+# Checkpoints time out while a reader's clock is wrong.
+- {id: swarm-corrupt, at: 5733ms, for: 11108ms, inject: corrupt, share: 14%, mode: one}
+- {id: swarm-pause, at: 24542ms, for: 7267ms, inject: pause, mode: one}
+- {id: swarm-out-of-memory, at: 25867ms, for: 5071ms, inject: out-of-memory, restart-after: 1962ms, mode: one}
+- {id: swarm-one-way-slow, at: 17591ms, for: 11315ms, inject: one-way-slow, add: 275ms, mode: one}
+- {id: swarm-fail-slow-then-recover, at: 28554ms, for: 5624ms, inject: fail-slow-then-recover, peak: 82ms, mode: one}
+- {id: swarm-disk-latency, at: 24156ms, for: 11467ms, inject: disk-latency, add: 62ms, mode: one}
+- {id: swarm-limping-disk, at: 26130ms, for: 10864ms, inject: limping-disk, factor: 31, mode: one}
+- {id: swarm-disk-stall, at: 29976ms, for: 4767ms, inject: disk-stall, mode: one}
+- {id: swarm-clock-skew, at: 21027ms, for: 10106ms, inject: clock-skew, offset: "-695ms", mode: all}
+- {id: swarm-duplicate-request, at: 10419ms, for: 8318ms, inject: duplicate-request, workload: visitors, share: 5%, after: 279ms}
+- {id: swarm-api-lag, at: 8293ms, for: 8503ms, every: 20055ms, inject: api-lag, by: 28935ms, component: gpus}

@@ -1,0 +1,12 @@
+# An expired batch arrives late and its successor times out.
+- {id: swarm-packet-loss, at: 14931ms, for: 2735ms, every: 5453ms, inject: packet-loss, loss: 18%, mode: one}
+- {id: swarm-latency, at: 9097ms, for: 5214ms, every: 11033ms, inject: latency, add: 147ms, jitter: 7ms, mode: one}
+- {id: swarm-blackhole, at: 25242ms, for: 4358ms, inject: blackhole, mode: one}
+- {id: swarm-reject, at: 16234ms, for: 6782ms, inject: reject, mode: one}
+- {id: swarm-crash, at: 13251ms, for: 7661ms, inject: crash, restart-after: 425ms, mode: one}
+- {id: swarm-slow-node, at: 15906ms, for: 7975ms, inject: slow-node, factor: 10, mode: one}
+- {id: swarm-zombie, at: 13626ms, for: 6094ms, inject: zombie, mode: one}
+- {id: swarm-fail-slow-then-recover, at: 23332ms, for: 4158ms, inject: fail-slow-then-recover, peak: 347ms, mode: one}
+- {id: swarm-brownout, at: 14787ms, for: 6789ms, inject: brownout, add: 30ms, loss: 7%}
+- {id: swarm-disk-full, at: 21604ms, for: 4945ms, inject: disk-full, mode: one}
+- {id: swarm-clock-strobe, at: 22609ms, for: 6768ms, inject: clock-strobe, delta: 3ms, period: 328ms, mode: one}

@@ -1,0 +1,12 @@
+# An expired batch and its successor arrive late.
+- {id: swarm-packet-loss, at: 8138ms, for: 6564ms, every: 14385ms, inject: packet-loss, loss: 23%, mode: one}
+- {id: swarm-latency, at: 11999ms, for: 7541ms, inject: latency, add: 95ms, jitter: 19ms, mode: one}
+- {id: swarm-reject, at: 13751ms, for: 5640ms, inject: reject, mode: one}
+- {id: swarm-bandwidth, at: 21712ms, for: 7310ms, inject: bandwidth, rate: 1MiB/s, mode: one}
+- {id: swarm-slow-node, at: 9138ms, for: 6284ms, every: 9515ms, inject: slow-node, factor: 5, mode: one}
+- {id: swarm-brownout, at: 20736ms, for: 4381ms, inject: brownout, add: 41ms, loss: 8%}
+- {id: swarm-disk-stall, at: 4733ms, for: 4533ms, every: 7365ms, inject: disk-stall, mode: one}
+- {id: swarm-clock-strobe, at: 23792ms, for: 4119ms, inject: clock-strobe, delta: 360ms, period: 56ms, mode: one}
+- {id: swarm-replication-lag, at: 8930ms, for: 7863ms, inject: replication-lag, add: 453ms, mode: one}
+- {id: swarm-compaction-stall, at: 18805ms, for: 6746ms, inject: compaction-stall, stall-max: 1s, mode: all}
+- {id: swarm-forced-split-brain, at: 20351ms, for: 2734ms, inject: forced-split-brain}

@@ -1,0 +1,16 @@
+# The store's leader is a member that joined after its callers started.
+- {id: swarm-reject, at: 27975ms, for: 5120ms, inject: reject, mode: one}
+- {id: swarm-duplicate, at: 16076ms, for: 5980ms, inject: duplicate, share: 22%, mode: one}
+- {id: swarm-out-of-memory, at: 17676ms, for: 10393ms, inject: out-of-memory, restart-after: 1618ms, mode: one}
+- {id: swarm-brownout, at: 29677ms, for: 6939ms, inject: brownout, add: 75ms, loss: 6%}
+- {id: swarm-leader-kill, at: 7546ms, for: 12031ms, inject: leader-kill}
+- {id: swarm-disk-latency, at: 15169ms, for: 7011ms, every: 15544ms, inject: disk-latency, add: 43ms, mode: one}
+- {id: swarm-disk-stall, at: 5155ms, for: 5439ms, inject: disk-stall, mode: one}
+- {id: swarm-clock-skew, at: 23965ms, for: 6414ms, inject: clock-skew, offset: 1057ms, mode: one}
+- {id: swarm-ntp-lost, at: 26283ms, for: 11014ms, inject: ntp-lost, ppm-max: 751}
+- {id: swarm-connection-exhaustion, at: 24943ms, for: 4817ms, inject: connection-exhaustion, limit: 8, when-full: refuse, mode: one}
+- {id: swarm-forced-split-brain, at: 27756ms, for: 6221ms, inject: forced-split-brain}
+- {id: swarm-membership-change, at: 5772ms, for: 4614ms, every: 8634ms, inject: membership-change, component: store}
+- {id: swarm-move-leaders, at: 14683ms, for: 11216ms, inject: move-leaders, component: clicks}
+- {id: swarm-node-drain, at: 24207ms, for: 10289ms, inject: node-drain, mode: one, component: gpus}
+- {id: swarm-metrics-outage, at: 28404ms, for: 10479ms, inject: metrics-outage, component: gpus}

@@ -1,0 +1,13 @@
+# A metadata request is lost while former leaders keep rejecting writes.
+- {id: swarm-packet-loss, at: 3387ms, for: 7487ms, inject: packet-loss, loss: 20%, mode: one}
+- {id: swarm-blackhole, at: 12913ms, for: 8885ms, inject: blackhole, mode: one}
+- {id: swarm-reorder, at: 13296ms, for: 4689ms, every: 7135ms, inject: reorder, share: 48%, gap: 13ms, mode: all}
+- {id: swarm-pause, at: 15517ms, for: 10248ms, inject: pause, mode: all}
+- {id: swarm-slow-cpu, at: 26096ms, for: 10589ms, inject: slow-cpu, factor: 11, mode: all}
+- {id: swarm-zombie, at: 7512ms, for: 7551ms, inject: zombie, mode: one}
+- {id: swarm-brownout, at: 30676ms, for: 3971ms, inject: brownout, add: 24ms, loss: 8%}
+- {id: swarm-leader-kill, at: 6146ms, for: 9168ms, every: 17942ms, inject: leader-kill}
+- {id: swarm-disk-stall, at: 22003ms, for: 10681ms, inject: disk-stall, mode: one}
+- {id: swarm-disk-full, at: 7812ms, for: 7148ms, inject: disk-full, mode: one}
+- {id: swarm-torn-write, at: 12520ms, for: 5951ms, inject: torn-write, nodes: [w1]}
+- {id: swarm-clock-jump, at: 6809ms, for: 9964ms, inject: clock-jump, by: 1789ms, mode: one}

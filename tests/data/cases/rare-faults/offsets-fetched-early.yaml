@@ -1,0 +1,13 @@
+# A new owner fetches offsets while transactional offsets replicate.
+- {id: swarm-packet-loss, at: 3283ms, for: 5464ms, inject: packet-loss, loss: 20%, mode: one}
+- {id: swarm-blackhole, at: 10233ms, for: 6484ms, inject: blackhole, mode: one}
+- {id: swarm-reorder, at: 10513ms, for: 3421ms, every: 5206ms, inject: reorder, share: 48%, gap: 13ms, mode: all}
+- {id: swarm-pause, at: 12134ms, for: 7478ms, inject: pause, mode: all}
+- {id: swarm-slow-cpu, at: 19854ms, for: 7727ms, inject: slow-cpu, factor: 11, mode: all}
+- {id: swarm-zombie, at: 6293ms, for: 5510ms, inject: zombie, mode: one}
+- {id: swarm-brownout, at: 23196ms, for: 2898ms, inject: brownout, add: 24ms, loss: 8%}
+- {id: swarm-leader-kill, at: 5296ms, for: 6690ms, every: 13092ms, inject: leader-kill}
+- {id: swarm-disk-stall, at: 16867ms, for: 7794ms, inject: disk-stall, mode: one}
+- {id: swarm-disk-full, at: 6512ms, for: 5216ms, inject: disk-full, mode: one}
+- {id: swarm-torn-write, at: 9947ms, for: 4343ms, inject: torn-write, nodes: [c2]}
+- {id: swarm-clock-jump, at: 5780ms, for: 7271ms, inject: clock-jump, by: 1789ms, mode: one}

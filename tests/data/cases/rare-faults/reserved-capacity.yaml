@@ -1,0 +1,13 @@
+# Pods are deleted while the scheduler has capacity reserved for them.
+- {id: swarm-partition, at: 22556ms, for: 9761ms, inject: partition, shape: bridge}
+- {id: swarm-blackhole, at: 12414ms, for: 6937ms, inject: blackhole, mode: one}
+- {id: swarm-reorder, at: 29148ms, for: 4732ms, inject: reorder, share: 29%, gap: 40ms, mode: one}
+- {id: swarm-restart, at: 9237ms, for: 7602ms, every: 16252ms, inject: restart, takes: 420ms, mode: all}
+- {id: swarm-one-way-slow, at: 26593ms, for: 6997ms, inject: one-way-slow, add: 44ms, mode: one}
+- {id: swarm-disk-full, at: 9215ms, for: 6033ms, inject: disk-full, mode: one}
+- {id: swarm-clock-skew, at: 7725ms, for: 7860ms, inject: clock-skew, offset: "-1054ms", mode: all}
+- {id: swarm-forced-split-brain, at: 24449ms, for: 5352ms, inject: forced-split-brain}
+- {id: swarm-hot-key, at: 20320ms, for: 11450ms, inject: hot-key, workload: users, share: 68%}
+- {id: swarm-spot-loss, at: 13465ms, for: 5650ms, inject: spot-loss, notice: 15933ms, mode: one, component: gpus}
+- {id: swarm-api-lag, at: 28774ms, for: 7467ms, inject: api-lag, by: 13439ms, component: gpus}
+- {id: swarm-quiet-partition, at: 31003ms, for: 6912ms, inject: quiet-partition, component: counting}

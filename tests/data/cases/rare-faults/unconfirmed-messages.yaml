@@ -1,0 +1,13 @@
+# A classic queue drops unconfirmed messages, which do not count as lost.
+- {id: swarm-blackhole, at: 17827ms, for: 8216ms, inject: blackhole, mode: one}
+- {id: swarm-flap, at: 21663ms, for: 6374ms, inject: flap, period: 1322ms, duty: 35%, mode: one}
+- {id: swarm-crash, at: 22229ms, for: 2774ms, inject: crash, restart-after: 582ms, mode: one}
+- {id: swarm-zombie, at: 16994ms, for: 6975ms, inject: zombie, mode: one}
+- {id: swarm-brownout, at: 7019ms, for: 4607ms, inject: brownout, add: 82ms, loss: 10%}
+- {id: swarm-leader-kill, at: 4592ms, for: 7337ms, inject: leader-kill}
+- {id: swarm-disk-latency, at: 20834ms, for: 8667ms, inject: disk-latency, add: 59ms, mode: one}
+- {id: swarm-limping-disk, at: 20420ms, for: 5977ms, inject: limping-disk, factor: 25, mode: one}
+- {id: swarm-disk-stall, at: 15164ms, for: 8815ms, inject: disk-stall, mode: one}
+- {id: swarm-disk-error, at: 17550ms, for: 3393ms, every: 8035ms, inject: disk-error, share: 28%, mode: one}
+- {id: swarm-connection-exhaustion, at: 4698ms, for: 5309ms, every: 8523ms, inject: connection-exhaustion, limit: 8, when-full: refuse, mode: one}
+- {id: swarm-move-leaders, at: 17236ms, for: 3085ms, inject: move-leaders, component: orders}
