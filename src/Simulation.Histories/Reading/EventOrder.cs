@@ -19,6 +19,16 @@ internal sealed class EventOrder(EventPairing pairing, List<HistoryProblem> prob
     private HistoryProblem? _indexOrderError;
     private HistoryProblem? _timeOrderError;
 
+    /// <summary>Adds the next event in file order, if the map is a valid event of a client.</summary>
+    public void Add(Datum map)
+    {
+        if (HistoryEvent.From(map, problems) is { } e)
+        {
+            pairing.Fields.Add(map, e);
+            Add(e);
+        }
+    }
+
     /// <summary>Adds the next event in file order.</summary>
     public void Add(in HistoryEvent e)
     {

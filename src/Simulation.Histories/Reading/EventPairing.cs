@@ -33,6 +33,8 @@ internal sealed class EventPairing(List<HistoryProblem> problems)
 
     public bool HasOperations => _operations.Count > 0;
 
+    public UnreadFields Fields { get; } = new();
+
     private SessionField Sessions => field ??= new(_operations, _clientNumbers);
 
     /// <summary>
@@ -67,6 +69,8 @@ internal sealed class EventPairing(List<HistoryProblem> problems)
     public History ToHistory(string name, FailedCas failedCas)
     {
         bool isKeyed = _independentKeys.IsDetected;
+        HistoryProblem?[] errors = [Fields.Finish(isKeyed), isKeyed ? _independentKeys.Contradiction : null];
+        problems.AddRange(errors.OfType<HistoryProblem>());
         HistoryProblem? warning = Sessions.Finish();
         Operation[] operations = _operations.Drain(
             (one, index) =>
@@ -137,22 +141,13 @@ internal sealed class EventPairing(List<HistoryProblem> problems)
     private void Complete(in HistoryEvent e, int process, OpenOperation open)
     {
         ref OperationFields operation = ref _operations[open.Index];
-        if (e.Function is not null && operation.Function != e.Function)
+        if (Contradictions.Find(operation, e) is var (completed, invoked))
         {
-            Fail(
-                e,
-                $"process {process} completes {e.Function}, but line {open.Line} invoked {operation.Function}"
-            );
+            Fail(e, $"process {process} completes {completed}, but line {open.Line} invoked {invoked}");
             return;
         }
 
-        if (e.Key is not null && operation.Key is not null && e.Key != operation.Key)
-        {
-            _whyUncheckable ??=
-                $"line {e.Line} completes an operation on key {e.Key}, but line {open.Line} invoked it on key "
-                + $"{operation.Key}; correct one of them";
-        }
-
+        _independentKeys.CompareKeys(operation, e, open.Line);
         if (e.Session is { } session && operation.Session is null)
         {
             Sessions.Add(open.Index, session);

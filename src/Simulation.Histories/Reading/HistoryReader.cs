@@ -229,9 +229,9 @@ internal static class HistoryReader
         {
             histories.Add(ReadEmbeddedHistory(map, items, problems, failedCas));
         }
-        else if (HistoryEvent.From(map, problems) is { } e)
+        else
         {
-            events.Add(e);
+            events.Add(map);
         }
     }
 
@@ -246,10 +246,7 @@ internal static class HistoryReader
         EventOrder events = new(pairing, problems, isBuffering: true);
         foreach (Datum item in items.Items)
         {
-            if (HistoryEvent.From(item, problems) is { } e)
-            {
-                events.Add(e);
-            }
+            events.Add(item);
         }
 
         events.TryFinish();

@@ -18,6 +18,23 @@ internal sealed class IndependentKeys
     /// </summary>
     public bool IsDetected => _isCandidate && _hasReads;
 
+    /// <summary>The first completion whose pair has another key than its invocation's.</summary>
+    public HistoryProblem? Contradiction { get; private set; }
+
+    /// <summary>Notes a completion that would be a <see cref="Contradiction"/>.</summary>
+    public void CompareKeys(in OperationFields invoked, in HistoryEvent e, int invokedLine)
+    {
+        if (_isCandidate && e.Type == "ok" && e.Value.Items is [Value key, _] && NameOf(key) != invoked.Key)
+        {
+            Contradiction ??= new(
+                e.Line,
+                e.Column,
+                $"process {invoked.Process} completes an operation on key {NameOf(key)}, but line {invokedLine} "
+                    + $"invoked it on key {invoked.Key}"
+            );
+        }
+    }
+
     /// <summary>
     /// Returns an invocation's key. A key taken from a pair is provisional until the whole file is read.
     /// </summary>
