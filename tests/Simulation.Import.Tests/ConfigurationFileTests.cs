@@ -101,6 +101,10 @@ public sealed class ConfigurationFileTests : ImportTestBase
     [Theory]
     [InlineData("loop_wait: soon", "its loop_wait (settings:1) has a value")]
     [InlineData("election-timeout: 5,000", "its election-timeout (settings:1) has a value")]
+    [InlineData(
+        "loop_wait: 10\nsynchronous_cross_site: local_only",
+        "does not model its synchronous_cross_site"
+    )]
     [InlineData(Patroni + "tags: {nosync: true}", "does not model its nosync")]
     [InlineData(Patroni + "citus: {group: 1}", "worker groups of Citus")]
     [InlineData("scope: a\npostgresql: {listen: b}", "patronictl show-config")]

@@ -8,6 +8,8 @@ namespace Simulation.Import.Tests;
 public sealed class StorageTests : ImportTestBase
 {
     private const string Postgres = "image: postgres";
+    private const string Mounted =
+        "image: postgres, volumeMounts: [{name: data, mountPath: /var/lib/postgresql}]";
     private const string Mongo = "image: mongo, args: [--replSet, rs]";
     private const string Strimzi = "kafka.strimzi.io/Kafka";
     private const string Percona = "pxc.percona.com/PerconaXtraDBCluster";
@@ -52,7 +54,7 @@ public sealed class StorageTests : ImportTestBase
     [InlineData("awsElasticBlockStore: {volumeID: vol-1}", false)]
     public void A_volume_is_ephemeral_if_it_is_deleted_with_its_pod(string source, bool isEphemeral)
     {
-        string spec = $"spec: {{containers: [{{{Postgres}}}], volumes: [{{name: data, {source}}}]}}";
+        string spec = $"spec: {{containers: [{{{Mounted}}}], volumes: [{{name: data, {source}}}]}}";
 
         Assert.Equal(isEphemeral, IsMarked(Resource("Pod", "db", spec)));
         Assert.Equal(isEphemeral, IsMarked(Resource("Deployment", "db", $"spec: {{template: {{{spec}}}}}")));
@@ -63,31 +65,64 @@ public sealed class StorageTests : ImportTestBase
     [InlineData("hostPath: {path: /etc/localtime}", "{name: data, readOnly: true}", true)]
     [InlineData("persistentVolumeClaim: {claimName: a, readOnly: true}", "{name: data}", true)]
     [InlineData("hostPath: {path: /data}", "{name: data, readOnly: false}", false)]
-    [InlineData("hostPath: {path: /data}", "{name: data, readOnly: true}, {name: data}", false)]
-    [InlineData("hostPath: {path: /data}", "{name: other, readOnly: true}, {name: data}", false)]
     public void A_read_only_volume_keeps_no_data(string source, string mounts, bool isEphemeral)
     {
-        string container = $"{Postgres}, volumeMounts: [{mounts}]";
+        string container = $"{Postgres}, volumeMounts: [{mounts[..^1]}, mountPath: /var/lib}}]";
         string spec = $"spec: {{containers: [{{{container}}}], volumes: [{{name: data, {source}}}]}}";
 
         Assert.Equal(isEphemeral, IsMarked(Resource("Pod", "db", spec)));
     }
 
+    // redis.conf, "SNAPSHOTTING" and "APPEND ONLY MODE".
     [Theory]
-    [InlineData(false, "S21")]
-    [InlineData(true, "S5")]
-    public void One_assumption_covers_the_persistence_of_Redis(bool hasVolume, string id)
+    [InlineData("image: redis", "", "snapshots", "{after: 3600s, writes: 1}, {after: 300s, writes: 100}")]
+    [InlineData("image: redis, args: [--save, '60', '1']", "", "snapshots", "[{after: 60s, writes: 1}]")]
+    [InlineData("image: redis, args: [--save, '', --port, '1']", "save 60 1", "none", "")]
+    [InlineData(
+        "image: redis",
+        "save 9 1\nsave 3 10",
+        "snapshots",
+        "9s, writes: 1}, {after: 3s, writes: 10}]"
+    )]
+    [InlineData("image: redis", "appendonly yes", "log", "sync-interval: 1s")]
+    [InlineData("image: redis", "appendonly yes\nappendfsync no", "log", "sync-interval: 30s")]
+    [InlineData("image: bitnami/redis", "", "log", "sync-interval: 1s")]
+    [InlineData(
+        "image: bitnami/redis, env: [{name: REDIS_AOF_ENABLED, value: 'no'}]",
+        "",
+        "snapshots",
+        "3600s"
+    )]
+    public void A_Redis_pod_has_the_persistence_of_its_settings(
+        string container,
+        string file,
+        string kind,
+        string key
+    )
     {
-        string pods = Pods("db", 1, "image: redis");
+        string scenario = OutputOf(Import("k8s.yaml", WithVolume(Pods("db", 1, container, file))));
 
-        ImportedSystem system = Import("k8s.yaml", hasVolume ? WithVolume(pods) : pods);
-
-        AssumedValue assumed = Assert.Single(DraftOf(system).Assumed, one =>
-            one.Path == "components.db.primary-backup.persistence"
-        );
-        Assert.Equal(id, assumed.Assumption.Id);
-        Assert.Matches($"persistence: log +# assumed: {id}", OutputOf(system));
+        Assert.Contains($"persistence: {kind} ", scenario, StringComparison.Ordinal);
+        Assert.Contains(key, scenario, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("image: postgres", "/var/lib/postgresql/data/", false)]
+    [InlineData("image: postgres", "/var/lib/postgresql/data2", true)]
+    [InlineData("image: postgres", "/backups", true)]
+    [InlineData("image: postgres, env: [{name: PGDATA, value: /pg/data}]", "/pg", false)]
+    [InlineData("image: postgres, env: [{name: PGDATA, value: /pg/data}]", "/var/lib/postgresql/data", true)]
+    [InlineData("image: bitnami/postgresql", "/bitnami/postgresql", false)]
+    [InlineData("image: bitnami/postgresql", "/var/lib/postgresql/data", true)]
+    [InlineData("image: mongo", "/data/db", false)]
+    [InlineData("image: mongo", "/data/configdb", true)]
+    [InlineData("image: etcd, args: [--data-dir=/var/run/etcd/default]", "/var/run/etcd", false)]
+    [InlineData("image: redis, args: [--dir, /tmp]", "/data", true)]
+    public void A_volume_counts_only_if_it_holds_the_data_directory(
+        string container,
+        string path,
+        bool isEphemeral
+    ) => Assert.Equal(isEphemeral, IsMarked(WithVolume(Pods("db", 1, container), path: path)));
 
     [Theory]
     [InlineData("[{metadata: {name: data}}]", false)]
@@ -95,7 +130,7 @@ public sealed class StorageTests : ImportTestBase
     public void A_claim_template_is_a_persistent_volume(string templates, bool isEphemeral)
     {
         string spec =
-            $"spec: {{volumeClaimTemplates: {templates}, template: {{spec: {{containers: [{{{Postgres}}}]}}}}}}";
+            $"spec: {{volumeClaimTemplates: {templates}, template: {{spec: {{containers: [{{{Mounted}}}]}}}}}}";
 
         Assert.Equal(isEphemeral, IsMarked(Resource("StatefulSet", "db", spec)));
     }

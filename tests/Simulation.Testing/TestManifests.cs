@@ -27,9 +27,17 @@ public static class TestManifests
         + Resource("ConfigMap", name, $"data: {{file: {JsonSerializer.Serialize(file + "\n")}}}")
         + (kind == "Job" ? "" : Resource("Service", name, $"spec: {{selector: {{app: {name}}}}}"));
 
-    /// <summary>Adds a volume, such as <c>emptyDir: {}</c>, to the workloads that <see cref="Pods"/> wrote.</summary>
+    /// <summary>Mounts a volume, such as <c>emptyDir: {}</c>, in the workloads that <see cref="Pods"/> wrote.</summary>
     public static string WithVolume(
         string manifests,
-        string source = "persistentVolumeClaim: {claimName: data}"
-    ) => manifests.Replace("volumes: [", $"volumes: [{{name: data, {source}}}, ", StringComparison.Ordinal);
+        string source = "persistentVolumeClaim: {claimName: data}",
+        string path = "/"
+    ) =>
+        manifests
+            .Replace("volumes: [", $"volumes: [{{name: data, {source}}}, ", StringComparison.Ordinal)
+            .Replace(
+                "volumeMounts: [",
+                $"volumeMounts: [{{name: data, mountPath: {path}}}, ",
+                StringComparison.Ordinal
+            );
 }

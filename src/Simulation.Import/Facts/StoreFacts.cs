@@ -184,7 +184,8 @@ internal sealed class StoreFacts(YamlValue map, FactValues reader)
                 ) >= replicas,
                 _ => false,
             };
-            if (isOtherProduct || isOverridden)
+            bool isPersistence = name is "appendonly" or "appendfsync" or "save";
+            if ((isOtherProduct && !(isPersistence && _product?.Value.System == "redis")) || isOverridden)
             {
                 store.Settings.Remove(name);
             }

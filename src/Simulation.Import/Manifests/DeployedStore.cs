@@ -9,7 +9,7 @@ internal sealed class DeployedStore
     public const int SecondsMax = 86_400;
 
     /// <summary>The age at which Linux writes unsynced data to disk (vm.dirty_expire_centisecs).</summary>
-    private const int WritebackSeconds = 30;
+    public const int WritebackSeconds = 30;
 
     private readonly List<Doubt> _doubts = [];
 
@@ -158,6 +158,11 @@ internal sealed class DeployedStore
             };
         }
 
+        if (Product.System == "redis")
+        {
+            RedisPersistence.Apply(this);
+        }
+
         if (Replicas.Value == 1 && !IsFromFiles && !(IsOperated && Count("shards|shardCount")?.Value > 1))
         {
             ReadSingleServer();
@@ -194,11 +199,15 @@ internal sealed class DeployedStore
         if (Product.System == "cassandra")
         {
             CassandraRules.ReadCommitLog(this);
-            Settings.Undecided.ForEach(DoubtSettings);
         }
         else if (Product.System == "mongodb")
         {
             MongoRules.ApplyToSingleServer(this);
+        }
+
+        if (Product.System is "cassandra" or "redis")
+        {
+            Settings.Undecided.ForEach(DoubtSettings);
         }
     }
 
@@ -250,7 +259,7 @@ internal sealed class DeployedStore
         foreach ((string name, string value) in unused.Distinct())
         {
             UnusedSettings.Add(name);
-            if ((Replicas.Value > 1 || IsFromFiles) && FailoverSettings.IsRisky(name, value))
+            if ((Replicas.Value > 1 || IsFromFiles) && !FailoverSettings.IsHarmless(name, value))
             {
                 DoubtSettings($"import does not model its {name}");
             }

@@ -25,9 +25,12 @@ internal static partial class FailoverSettings
         return pattern?.IsMatch(key) == true && !OfAccess().IsMatch(key);
     }
 
-    /// <summary>Returns whether a value can lose writes or prevent a failover, unlike the setting's default.</summary>
-    public static bool IsRisky(string name, string value) =>
-        Risky().IsMatch($"{SettingsText.KeyOf(name)} {value.ToLowerInvariant()}");
+    /// <summary>
+    /// Returns whether a value is the default, or is known neither to lose writes nor to delay a failover.
+    /// </summary>
+    public static bool IsHarmless(string name, string value) =>
+        Tuning().IsMatch(SettingsText.KeyOf(name))
+        || Defaults().IsMatch($"{SettingsText.KeyOf(name)} {value.ToLowerInvariant()}");
 
     /// <summary>Returns whether a value lets a server acknowledge a write that is not on its own disk.</summary>
     public static bool SkipsSync(string name, string value) =>
@@ -76,12 +79,39 @@ internal static partial class FailoverSettings
     )]
     private static partial Regex OfKafka();
 
+    /// <summary>
+    /// Matches the settings that concern reads, resources, catching up or rejoining, and those that are read wherever
+    /// they have an effect. Each line is one product: Patroni, Redis, etcd, Cassandra, MySQL, MongoDB and Kafka.
+    /// </summary>
     [GeneratedRegex(
-        "^(?:(?:pause|nosync|nostream|checktimeline|cluster(?:replica|slave)nofailover"
-            + "|unsafenofsync|uncleanleaderelectionenable)"
-            + " (?:true|yes|on|1)|(?:fsync|failoverpriority|synchronouscommit) (?:false|no|off|0|local))$"
+        "rewind|slots|diverged|walkeep|^(?:hotstandby|maxstandby|noloadbalance|walreceiverstatus|watchdog$)"
+            + "|^(?:primary|master)(?:start|stop)|^synchronous(?:modestrict|nodecount)$"
+            + "|^(?:repl(?:diskless|backlog|ping|disable)|(?:replica|slave)(?:serve|read|lazy|ignore|priority))"
+            + "|^(?:stopwrites|shutdown|parallelsyncs$|quorum$|failovertimeout$)|maxlag$|migration|reconfigscript"
+            + "|^cluster(?:nodetimeout|require|allowreads|allowpubsub|(?:replica|slave)validity)"
+            + "|snapshotc|strictreconfig|learner|corrupt|quota|compaction|tickadvance"
+            + "|hint|snitch|paxos|repair|failurepolicy|commitlogsync|requesttimeout|replicafiltering|^allocatetokens"
+            + "|consistency|transientreplication"
+            + "|(?:replica|slave)parallel|^groupreplication(?:.*(?:tries|action)|flowcontrol|ssl)"
+            + "|oplogsize|catchuptakeover|chainingallowed"
+            + "|^replica(?:fetch|selector)|leaderrebalance|controlledshutdown(?:max|retry)|flush(?:interval|sched|off)"
     )]
-    private static partial Regex Risky();
+    private static partial Regex Tuning();
+
+    /// <summary>Matches a name and its default, or a value that is at least as safe.</summary>
+    [GeneratedRegex(
+        "^(?:(?:pause|no(?:sync|stream|failover|appendfsynconrewrite)|checktimeline|failsafemode|synchronousmode"
+            + "|cluster(?:replica|slave)nofailover|masterrebootdownafterperiod|recoveryminapplydelay"
+            + "|(?:primary|master)racebackoff|unsafenofsync|forcenewcluster|uncleanleaderelectionenable"
+            + "|groupreplicationunreachablemajoritytimeout) (?:false|no|off|0)"
+            + "|(?:fsync|synchronouscommit|syncbinlog|innodbflushlogattrxcommit|enablemajorityreadconcern"
+            + "|controlledshutdownenable|groupreplicationsingleprimarymode) (?:true|yes|on|1|remote_apply)"
+            + "|(?:(?:failover|sync)priority|maxwalsenders) [1-9][0-9]*"
+            + "|(?:wal(?:sender|receiver)timeout|repltimeout|(?:replica|slave)nettimeout) (?:60s?|1min|60000)"
+            + "|(?:maximumlagonsyncnode|catchuptimeoutmillis) -1"
+            + "|replicalagtimemaxms 30000|brokersessiontimeoutms 9000)$"
+    )]
+    private static partial Regex Defaults();
 
     [GeneratedRegex(
         "^(?:(?:fsync|synchronouscommit) (?:false|no|off|0)|unsafenofsync (?:true|yes|on|1)"

@@ -58,17 +58,6 @@ internal static class RedisRules
                     store.IsOperated ? "its operator" : "a Sentinel outside the manifests"
                 );
             }
-
-            return;
-        }
-
-        if (store.Members[0].Files.Any(file => file.Product != StoreProduct.Sentinel))
-        {
-            RedisPersistence.Apply(store);
-        }
-        else
-        {
-            ReadPersistenceOfPods(store);
         }
     }
 
@@ -78,36 +67,6 @@ internal static class RedisRules
         store.Product = StoreProduct.Sentinel;
         store.Model = store.Model with { Failover = new(null, Source.Assumed, "no sentinel.conf") };
         store.Warnings.Add("no file configures a failover. If you run Sentinel, import sentinel.conf too.");
-    }
-
-    private static void ReadPersistenceOfPods(DeployedStore store)
-    {
-        StoreSettings optional = new(store.Settings.Texts);
-        (Sourced<string>? log, Sourced<string>? sync) = (
-            optional.Choice("appendonly|aof-enabled"),
-            optional.Choice("appendfsync", "always", "everysec", "no")
-        );
-        if (
-            log?.Value == "true"
-            && optional.Undecided.Count == 0
-            && store.Members.All(one =>
-                PersistenceOf(one.Settings.Texts) == PersistenceOf(store.Settings.Texts)
-            )
-        )
-        {
-            store.Settings.MarkRead("appendonly|appendfsync");
-            store.Set("appendonly", log);
-            store.Set("appendfsync", sync is { Value: "true" or "false" } ? null : sync);
-        }
-    }
-
-    private static (string? Log, string? Sync) PersistenceOf(IEnumerable<SettingsText> texts)
-    {
-        StoreSettings settings = new(texts);
-        return (
-            settings.Choice("appendonly|aof-enabled")?.Value,
-            settings.Choice("appendfsync", "always", "everysec", "no")?.Value
-        );
     }
 
     private static void ReadSentinel(DeployedStore store)

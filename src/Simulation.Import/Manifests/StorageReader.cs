@@ -5,7 +5,6 @@ using Simulation.Import.Model;
 namespace Simulation.Import.Manifests;
 
 /// <summary>Finds the pods whose data does not outlive them.</summary>
-/// <remarks>Import does not know a server's data directory, so any writable persistent volume counts.</remarks>
 internal static partial class StorageReader
 {
     /// <summary>The keys of a volume that is deleted with its pod (Kubernetes, "Ephemeral Volumes").</summary>
@@ -41,9 +40,9 @@ internal static partial class StorageReader
         // Arbiters have no data, and hidden or non-voting members never have the only copy.
         StorePart[] servers = Array.FindAll([.. members], one => one.Role <= StoreRole.Replica);
         StorePart[] primaries = Array.FindAll(servers, one => one.Role != StoreRole.Replica);
-        return Read(primaries.Select(one => one.Workload))
+        return ReadParts(primaries)
             ?? (
-                Read(servers.Select(one => one.Workload)) is { } ofStandbys
+                ReadParts(servers) is { } ofStandbys
                     ? ofStandbys with
                     {
                         IsOnlyOfStandbys = primaries.Length > 0,
@@ -54,41 +53,58 @@ internal static partial class StorageReader
 
     /// <summary>Returns the ephemeral storage of the first workload that has it, or null.</summary>
     public static EphemeralStorage? Read(IEnumerable<Workload> workloads) =>
-        workloads
-            .Select(one => one.StorageScopes is null ? FindInPod(one) : FindInResource(one))
-            .OfType<YamlValue>()
-            .Select(evidence => new EphemeralStorage(evidence.Location))
-            .FirstOrDefault();
+        workloads.Select(one => Find(one, directories: null)).FirstOrDefault(one => one is not null);
 
-    /// <summary>Returns the pod's spec if it has no persistent volume, or else null.</summary>
-    private static YamlValue? FindInPod(Workload workload)
+    private static EphemeralStorage? ReadParts(IEnumerable<StorePart> parts) =>
+        parts
+            .Select(one => Find(one.Workload, DataDirectories.Of(one)))
+            .FirstOrDefault(one => one is not null);
+
+    private static EphemeralStorage? Find(Workload workload, string[]? directories) =>
+        (workload.StorageScopes is null ? FindInPod(workload, directories) : FindInResource(workload))
+            is { } evidence
+            ? new(evidence.Location)
+            : null;
+
+    /// <summary>Returns the pod's spec if no persistent volume holds its data, or else null.</summary>
+    /// <param name="directories">Where the data may be, or null if it may be anywhere.</param>
+    private static YamlValue? FindInPod(Workload workload, string[]? directories)
     {
-        bool isKnown = workload.Containers.Count > 0;
-        bool hasClaimTemplate = !workload.Manifest.Spec["volumeClaimTemplates"].IsEmpty;
-        bool hasPersistentVolume = workload
-            .Pod["volumes"]
-            .Items.Where(volume => !IsMountedReadOnly(workload, volume))
-            .SelectMany(volume => volume.Entries)
-            .Any(source =>
-                !source.Value.IsEmpty
-                && !IsReadOnly(source.Value)
-                && !EphemeralVolumeKeys.Contains(source.Key.Text, StringComparer.Ordinal)
-            );
-        return isKnown && !hasClaimTemplate && !hasPersistentVolume ? workload.Pod : null;
+        IEnumerable<YamlValue> holders = workload.Containers.SelectMany(container =>
+            directories?.SelectMany(directory => MountOf(container, directory))
+            ?? container["volumeMounts"].Items
+        );
+        return workload.Containers.Count > 0 && !holders.Any(mount => IsPersistent(workload, mount))
+            ? workload.Pod
+            : null;
     }
 
-    /// <summary>Returns whether containers mount a volume, and none of them can write to it.</summary>
-    private static bool IsMountedReadOnly(Workload workload, YamlValue volume)
-    {
-        YamlValue[] mounts =
-        [
-            .. workload
-                .Containers.Concat(workload.Pod["initContainers"].Items)
-                .SelectMany(container => container["volumeMounts"].Items)
-                .Where(mount => mount["name"].Text == volume["name"].Text),
-        ];
-        return mounts.Length > 0 && Array.TrueForAll(mounts, IsReadOnly);
-    }
+    /// <summary>Returns the innermost mount that contains a directory, if there is one.</summary>
+    private static IEnumerable<YamlValue> MountOf(YamlValue container, string directory) =>
+        (
+            from mount in container["volumeMounts"].Items
+            let path = mount["mountPath"].Text?.TrimEnd('/')
+            where path is not null && $"{directory}/".StartsWith($"{path}/", StringComparison.Ordinal)
+            orderby path.Length descending
+            select mount
+        ).Take(1);
+
+    private static bool IsPersistent(Workload workload, YamlValue mount) =>
+        !IsReadOnly(mount)
+        && (
+            workload
+                .Manifest.Spec["volumeClaimTemplates"]
+                .Items.Any(claim => claim["metadata"]["name"].Text == mount["name"].Text)
+            || workload
+                .Pod["volumes"]
+                .Items.Where(volume => volume["name"].Text == mount["name"].Text)
+                .SelectMany(volume => volume.Entries)
+                .Any(source =>
+                    !source.Value.IsEmpty
+                    && !IsReadOnly(source.Value)
+                    && !EphemeralVolumeKeys.Contains(source.Key.Text, StringComparer.Ordinal)
+                )
+        );
 
     private static bool IsReadOnly(YamlValue map) => map["readOnly"] is { Text: not null, IsFalse: false };
 

@@ -137,10 +137,7 @@ internal sealed record Assumption(string Id, string Reason, string? Effect = nul
         "S4",
         "CloudNativePG notices a failed primary after three readiness probes."
     );
-    public static readonly Assumption Durability = new(
-        "S5",
-        "Redis persists each write, and a topic or queue has up to three copies."
-    );
+    public static readonly Assumption Durability = new("S5", "A topic or queue has up to three copies.");
     public static readonly Assumption Brokers = new(
         "S6",
         "Each topic or queue is a separate component. Its consumers keep up, and retry until they succeed."

@@ -1,3 +1,4 @@
+using Simulation.Import.Manifests;
 using Simulation.Import.Model;
 
 namespace Simulation.Import.Writing;
@@ -34,19 +35,15 @@ internal sealed class FailoverWriter(
 
     public void Write()
     {
-        bool assumesPersistence =
-            _product.System == StoreProduct.Sentinel.System
-            && store.Kind == StoreKind.Database
-            && !(usesProduct && store.Settings.ContainsKey("appendonly"));
         bool hasStandbys = _replicas > 1 && _product.Replication == Replication.Standbys;
         bool keepsDefaults =
             IsSynchronousProduct && store is { Monitors: null, UsesControlPlane: false, Failover: null };
-        if (store.Shards is not null && !assumesPersistence && (!hasStandbys || keepsDefaults))
+        if (store.Shards is not null && (!hasStandbys || keepsDefaults))
         {
             return;
         }
 
-        if (usesProduct && _replicas == 1 && store is { Shards: null, Monitors: null } && !assumesPersistence)
+        if (usesProduct && _replicas == 1 && store is { Shards: null, Monitors: null })
         {
             return;
         }
@@ -57,17 +54,15 @@ internal sealed class FailoverWriter(
             _text.Line(6, "resumes-after: 0s");
         }
 
-        if (assumesPersistence && service.EphemeralStorage is not null)
+        if (
+            !usesProduct
+            && _product.System == StoreProduct.Sentinel.System
+            && store.Kind == StoreKind.Database
+        )
         {
-            // The assumption about the storage already has this range.
-            _text.Line(6, "persistence: log", $"assumed: {Assumption.KeptStorage.Id}");
+            WriteRedisPersistence();
         }
-        else if (assumesPersistence)
-        {
-            Assume(Assumption.Durability, "persistence", "log", worse: "none");
-        }
-
-        if (!usesProduct && _replicas == 1 && store.Kind == StoreKind.Database)
+        else if (!usesProduct && _replicas == 1 && store.Kind == StoreKind.Database)
         {
             WriteSync(store.Sync);
         }
@@ -91,6 +86,36 @@ internal sealed class FailoverWriter(
         {
             // Patroni demotes even a single server if it cannot reach its DCS.
             WriteArbiter();
+        }
+    }
+
+    /// <summary>Writes the settings of redis.conf for servers that do not use the product's model.</summary>
+    private void WriteRedisPersistence()
+    {
+        string kind = RedisPersistence.KindOf(store);
+        Sourced<string>? sync = store.Settings.GetValueOrDefault("appendfsync");
+        Sourced<string>? saves = store.Settings.GetValueOrDefault("save");
+        const string Default = "Redis's default";
+        _text.Line(
+            6,
+            $"persistence: {kind}",
+            (saves ?? store.Settings.GetValueOrDefault("appendonly"))?.Origin ?? Default
+        );
+        if (kind == "log" && sync?.Value != "always")
+        {
+            _text.Line(
+                6,
+                $"sync-interval: {(sync?.Value == "no" ? DeployedStore.WritebackSeconds : 1)}s",
+                sync?.Origin ?? Default
+            );
+        }
+        else if (kind == "snapshots")
+        {
+            IEnumerable<string> points = (saves?.Value.Trim('"') ?? RedisPersistence.DefaultSaves)
+                .Split(' ')
+                .Chunk(2)
+                .Select(pair => $"{{after: {pair[0]}s, writes: {pair[1]}}}");
+            _text.Line(6, $"save-points: [{string.Join(", ", points)}]", saves?.Origin ?? Default);
         }
     }
 

@@ -1,3 +1,4 @@
+using Simulation.Import.Manifests;
 using Simulation.Import.Model;
 
 namespace Simulation.Import.Writing;
@@ -70,13 +71,15 @@ internal sealed class ScenarioDraft(string name)
             return;
         }
 
-        Text.Comment(4, $"no persistent volume, declared: {storage.Evidence}");
+        Text.Comment(4, $"no persistent volume for its data, declared: {storage.Evidence}");
         Assumed.Add(
             canRestartEmpty
                 ? new(Assumption.KeptStorage, store.Name)
                 {
                     Path = $"components.{component}.primary-backup.persistence",
-                    Value = "log",
+                    Value = store.Store is { Product.Value.System: "redis" } redis
+                        ? RedisPersistence.KindOf(redis)
+                        : "log",
                     Alternative = "none",
                 }
                 : new(Assumption.UncountedStorage, store.Name)

@@ -1,3 +1,4 @@
+using Simulation.Import.Manifests;
 using Simulation.Import.Model;
 
 namespace Simulation.Import.Writing;
@@ -133,11 +134,14 @@ internal sealed class StoreWriter(
             draft.Assumed.Add(new(Assumption.Bootstrap, service.Name));
         }
 
-        if (store.MayPersistLess && UsesProduct)
+        if (store is { MayPersistLess: true, Kind: StoreKind.Database })
         {
-            string persistence = store.Settings["appendonly"].Value == "true" ? "log" : "snapshots";
             draft.Assumed.Add(
-                At(Assumption.MasterPersistence, "primary-backup.persistence", persistence) with
+                At(
+                    Assumption.MasterPersistence,
+                    "primary-backup.persistence",
+                    RedisPersistence.KindOf(store)
+                ) with
                 {
                     Alternative = "none",
                 }
