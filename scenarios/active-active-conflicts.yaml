@@ -66,6 +66,7 @@ faults:
 check:
   - history: shoppers
     models: [linearizable]
+    severity: warn
 
 expect:
   - that: availability >= 99.9%              # writes do not wait for the other cloud

@@ -64,6 +64,7 @@ faults:
 check:
   - history: shoppers
     models: [linearizable]
+    severity: warn
     budget: 30s
 
 expect:

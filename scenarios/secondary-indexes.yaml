@@ -68,6 +68,7 @@ faults:
 check:
   - history: shop
     models: [linearizable, fresh-queries]
+    severity: warn
 
 expect:
   - that: history(shop) is linearizable

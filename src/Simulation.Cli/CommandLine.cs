@@ -77,7 +77,8 @@ internal static class CommandLine
             return (int)(words.Count == 0 ? ExitCode.WrongCommand : ExitCode.Held);
         }
 
-        ParseResult parsed = CreateRootCommand(shell, laboratory, words[0]).Parse(FollowLatest(words));
+        ParseResult parsed = CreateRootCommand(shell, laboratory, words[0])
+            .Parse(FollowLatest(words), new() { ResponseFileTokenReplacer = null });
         if (parsed.Action is ParseErrorAction || (parsed.Action is null && parsed.Errors.Count > 0))
         {
             shell.Say(UsageErrors.Explain(parsed));

@@ -4,7 +4,6 @@ using Simulation.Kernel;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
-using Simulation.Language.Format;
 using Simulation.Language.Problems;
 using Simulation.Real.Adapters;
 using Simulation.Real.Faults;
@@ -127,20 +126,6 @@ internal sealed class RealRun
         }
     }
 
-    /// <summary>
-    /// Returns a note for each system in which network faults could not be applied between nodes.
-    /// </summary>
-    private static IEnumerable<string> UnaffectedLinkNotes(RealEnvironment environment, FaultScript script) =>
-        from system in environment.Systems
-        where system.Options.Network != RealNetwork.Own
-        where
-            script.Changes.Any(change =>
-                change.Component == system.Component
-                && change.Links.Values.Any(link => link != LinkState.Healthy)
-            )
-        select $"Network faults affected only the clients of the real '{system.Component}', not the links "
-            + "between its nodes. To include those, use started nodes and 'network: own'.";
-
     /// <summary>Sends reads that are not recorded in the history.</summary>
     private static async Task WarmUp(RealEnvironment environment, WorkloadPlan plan)
     {
@@ -203,11 +188,7 @@ internal sealed class RealRun
         {
             Faults = FaultsUntil(done.End, script),
             Consumers = consumers.Recorders,
-            Notes =
-            [
-                .. UnaffectedLinkNotes(environment, script),
-                .. UnappliedOptions.Notes(_cell, environment.ProductOf),
-            ],
+            Notes = [.. UnappliedOptions.Notes(_cell, environment.ProductOf)],
         };
         return verdict.Check(
             done,

@@ -249,6 +249,19 @@ internal sealed class RealValidator
             _problems.Add(ToProblem(_cell, component, options.Nodes[0].Key, reason));
         }
 
+        if (
+            options.Speaks == RealLanguage.Rabbitmq
+            && options.Nodes.Count(node => node.Value.Start.Count > 0) > 1
+            && !NetworkChoice.IsUsedBy(_cell, options)
+        )
+        {
+            Report(
+                YamlPosition.Of(_cell, "real", component, "nodes"),
+                "each node of a RabbitMQ cluster needs its own address",
+                "add network: own"
+            );
+        }
+
         if (FindAdapterProblem(component, options) is var (key, message))
         {
             Report(
@@ -262,7 +275,7 @@ internal sealed class RealValidator
         {
             RealSystemException? failure =
                 place.Start.Count > 0 ? CheckProgram(options, place)
-                : OwnNetwork.IsRequested(_cell) || OwnNetwork.IsEntered
+                : NetworkChoice.IsRequested(_cell) || NetworkChoice.IsEntered
                     ? new RealSystemException(
                         "at",
                         $"'{node}' is not reachable from the isolated network of 'network: own'",

@@ -25,7 +25,7 @@ internal static class PrintedCommand
             ' ',
             all.Select(
                 (word, index) =>
-                    Redaction.IsSensitive(word)
+                    Redaction.IsSensitive(word) || SecretReferences.VariablesIn(word).Any()
                         ? WithVariable(word, index == 0 ? "" : all[index - 1])
                         : ShellArgument.Quote(word)
             )
@@ -51,13 +51,8 @@ internal static class PrintedCommand
             : word.StartsWith('-') || previous == "--set" ? 1
             : 0;
         string[] names = word.Split('=', nameCount + 1)[..^1];
-        string variable = string.Concat(
-            names
-                .LastOrDefault(previous)
-                .TrimStart('-')
-                .Select(letter => char.IsAsciiLetterOrDigit(letter) ? char.ToUpperInvariant(letter) : '_')
-        );
+        string variable = SecretReferences.VariableOf(names.LastOrDefault(previous));
         return string.Concat(names.Select(name => ShellArgument.Quote(name) + "="))
-            + $"\"${{SECRET_{variable}:?}}\"";
+            + $"\"${{{variable}:?}}\"";
     }
 }

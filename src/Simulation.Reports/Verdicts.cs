@@ -10,11 +10,6 @@ public static class Verdicts
     /// Returns the exit code for a set of runs. Non-determinism takes precedence over a failure, and a
     /// failure over an unknown verdict. Warnings are ignored.
     /// </summary>
-    /// <remarks>
-    /// Violated models fail a run only if the scenario has no expectations, because a comparison of weak
-    /// designs is meant to show violations. An undecided model check makes the result unknown unless it is
-    /// only a warning.
-    /// </remarks>
     public static ExitCode Exit(IReadOnlyList<RunResult> runs)
     {
         if (runs.Any(run => run.Offences.Count > 0))
@@ -40,7 +35,6 @@ public static class Verdicts
     /// </summary>
     internal static IEnumerable<IReadOnlyList<ExpectationOutcome>> ChecksOf(IReadOnlyList<RunResult> runs)
     {
-        bool expects = runs.Any(run => run.Expectations.Any(expectation => !expectation.IsOfComponent));
         bool isEmpty = NothingMeasured(runs);
         foreach (RunResult run in runs)
         {
@@ -49,12 +43,7 @@ public static class Verdicts
                 .. run.Expectations,
                 .. EvidenceRule.Obstacles(run),
                 .. from model in run.Models
-                where
-                    !model.IsWarning
-                    && (
-                        model.Judgement == Judgement.Unknown
-                        || (model.Judgement == Judgement.Failed && !expects)
-                    )
+                where model is { IsWarning: false, Judgement: Judgement.Unknown } || run.FailsCheck(model)
                 select model.ToExpectation() into check
                 where !run.Expectations.Any(expectation => Covers(expectation, check))
                 select check,

@@ -27,6 +27,7 @@ internal sealed class LabServer : IAsyncDisposable
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(2);
 
     private readonly WebApplication _application;
+    private readonly OwnerCheck _owner = new();
     private readonly SteppingRoutes _steppingRoutes;
     private readonly StartedRuns? _startedRuns;
     private readonly StartRoutes? _startRoutes;
@@ -55,6 +56,9 @@ internal sealed class LabServer : IAsyncDisposable
                 .Features.Get<IServerAddressesFeature>()!
                 .Addresses.First()
         );
+
+    /// <summary>The URL that also works where the server cannot tell who connects.</summary>
+    public Uri AddressWithToken => _owner.WithToken(Address);
 
     /// <summary>Starts a server.</summary>
     /// <exception cref="IOException">The port is in use or access to it is denied.</exception>
@@ -109,7 +113,7 @@ internal sealed class LabServer : IAsyncDisposable
 
     private void Map(ServerOptions options, RunCatalogue runs)
     {
-        SecurityMiddleware guard = new(options);
+        SecurityMiddleware guard = new(options, _owner);
         _application.Use(next => context => guard.InvokeAsync(context, next));
         _application.UseRouting();
         new RunRoutes(options, runs).Map(_application);

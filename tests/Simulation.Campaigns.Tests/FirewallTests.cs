@@ -14,7 +14,7 @@ public sealed class FirewallTests : IDisposable
     public async Task Killing_firewalled_workers_neither_loses_nor_duplicates_results()
     {
         Requirement.Linux("network namespaces");
-        string secret = Path.Combine(_folder, "lab.secret");
+        string secret = Path.Combine(_folder, "cluster.secret");
         await File.WriteAllTextAsync(secret, "a secret of this test", TestContext.Current.CancellationToken);
         ProcessStartInfo start = new("bash")
         {

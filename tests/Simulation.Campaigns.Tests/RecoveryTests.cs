@@ -107,7 +107,7 @@ public sealed class RecoveryTests : IDisposable
     }
 
     private Task<CampaignNode> OpenAsync() =>
-        CampaignNode.CoordinateAsync(CampaignStore.Open(Store), NodeAddress.Loopback, [], WaitLimit);
+        CampaignNode.CoordinateAsync(CampaignStore.Open(Store), entrance: null, [], WaitLimit);
 
     /// <summary>Runs trials until the condition holds or all trials are done.</summary>
     private async Task<CampaignResults> RunAsync(Func<bool>? until)

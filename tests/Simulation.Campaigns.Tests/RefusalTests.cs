@@ -17,13 +17,8 @@ public sealed class RefusalTests : IDisposable
         "different secret or certificate",
         "is missing or differs"
     )]
-    [InlineData(
-        "one secret of a test",
-        null,
-        "requires the cluster's secret or certificate",
-        "requires the cluster's secret"
-    )]
-    [InlineData(null, "one secret of a test", "does not use TLS", "it uses --tls")]
+    [InlineData("one secret of a test", null, "different secret", "missing or differs")]
+    [InlineData(null, "one secret of a test", "different secret", "missing or differs")]
     public void Secret_mismatch_is_rejected_immediately_and_reported_on_both_sides(
         string? sweepSecret,
         string? workerSecret,

@@ -20,7 +20,7 @@ public sealed class StoreCompatibilityTests : IDisposable
         File.Copy(Repository.PathOf("tests", "data", "campaigns", "swept-by-9ca0a2c.db"), file);
         CampaignNode node = await CampaignNode.CoordinateAsync(
             CampaignStore.Open(file),
-            NodeAddress.Loopback,
+            entrance: null,
             [],
             TimeSpan.FromSeconds(30)
         );

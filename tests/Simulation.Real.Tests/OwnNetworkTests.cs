@@ -81,6 +81,31 @@ public sealed class OwnNetworkTests
         Assert.Contains(histories, file => File.ReadAllText(file).Contains("status 502"));
     }
 
+    /// <summary>A Raft minority serves nothing, and simlab can cut it off without being told how.</summary>
+    [SlowFact]
+    public void A_partition_reaches_the_links_between_members_by_default()
+    {
+        Server.Program(RealLanguage.Etcd);
+
+        RealReport report = RealRunProcess.Run(
+            """
+            scenario: v1
+            name: minority
+            duration: 12s
+            warmup: 2s
+            topology: {regions: {eu: {nodes: [e1, e2]}, us: {nodes: [e3]}}, links: [{between: [eu, us], latency: 1ms}]}
+            components: {store: {product: etcd}}
+            workload: [{name: users, target: store, clients: {us: 3}, rate: 20/s}]
+            faults: [{id: cut, at: 4s, for: 5s, inject: partition, groups: [[eu], [us]]}]
+            expect: [{that: availability < 25%, during: cut}]
+            real:
+              store: {speaks: etcd, nodes: {e1: {start: etcd}, e2: {start: etcd}, e3: {start: etcd}}}
+            """
+        );
+
+        Assert.Empty(report.FailedExpectations);
+    }
+
     /// <summary>The new primary commits nothing until the old one has become its standby.</summary>
     [SlowFact]
     public void Partitioned_primary_is_replaced_and_rejoins_as_a_standby()

@@ -6,7 +6,7 @@ namespace Simulation.Testing;
 /// <summary>Repeats the trials of a bundled swarm that once found a bug.</summary>
 public static class RareFaults
 {
-    /// <summary>Runs a bundled scenario with the faults of a file in <c>tests/data/cases/rare-faults</c>.</summary>
+    /// <summary>Runs a bundled scenario with the faults of a file in <c>tests/data/rare-faults</c>.</summary>
     public static RunResult Run(string scenario, string faults, int seed, params string[] sets) =>
         TestScenario.Run(
             TestScenario
@@ -19,7 +19,7 @@ public static class RareFaults
                         .With(
                             "faults",
                             File.ReadAllText(
-                                Repository.PathOf("tests", "data", "cases", "rare-faults", faults + ".yaml")
+                                Repository.PathOf("tests", "data", "rare-faults", faults + ".yaml")
                             )
                         )
                         .Text,

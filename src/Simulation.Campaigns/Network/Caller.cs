@@ -40,9 +40,6 @@ internal static class Handshake
         return null;
     }
 
-    /// <summary>Returns whether the bytes come from any version of simlab.</summary>
-    public static bool IsFromSimlab(ReadOnlySpan<byte> bytes) => bytes.StartsWith("simlab"u8);
-
     private static char RoleLetter(PeerRole role) =>
         role switch
         {

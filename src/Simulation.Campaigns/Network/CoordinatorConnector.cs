@@ -26,7 +26,7 @@ internal static class CoordinatorConnector
     public static async Task<(NodeAddress At, FramedConnection Line)> ConnectToAnyAsync(
         IReadOnlyList<NodeAddress> addresses,
         PeerRole role,
-        ClusterKey? key,
+        ClusterKey key,
         TimeSpan timeout
     )
     {
@@ -75,7 +75,7 @@ internal static class CoordinatorConnector
     public static async Task<FramedConnection> OpenAsync(
         NodeAddress to,
         PeerRole role,
-        ClusterKey? key,
+        ClusterKey key,
         CancellationToken limit = default
     )
     {
@@ -84,22 +84,19 @@ internal static class CoordinatorConnector
         Socket socket = await ConnectAsync(to, timeout.Token).ConfigureAwait(false);
         try
         {
-            Stream stream = new NetworkStream(socket, ownsSocket: true);
-            if (key is not null)
-            {
-                stream = await EncryptAsync(to, stream, key, timeout.Token).ConfigureAwait(false);
-            }
-
+            Stream stream = await EncryptAsync(
+                    to,
+                    new NetworkStream(socket, ownsSocket: true),
+                    key,
+                    timeout.Token
+                )
+                .ConfigureAwait(false);
             await stream.WriteAsync(Handshake.Encode(role), timeout.Token).ConfigureAwait(false);
             var connection = new FramedConnection(stream);
             byte[]? answer = await connection.ReadAsync(timeout.Token).ConfigureAwait(false);
             return answer switch
             {
-                null when key is not null => throw new ConnectFailure(
-                    ConnectFailureKind.Refused,
-                    KeyMismatchMessage(to)
-                ),
-                null => throw new ConnectFailure(ConnectFailureKind.Mute, HandshakeFailedMessage(to)),
+                null => throw new ConnectFailure(ConnectFailureKind.Refused, KeyMismatchMessage(to)),
                 { Length: 0 } => connection,
                 _ => throw new ConnectFailure(
                     ConnectFailureKind.Refused,
@@ -175,10 +172,8 @@ internal static class CoordinatorConnector
         {
             await encrypted.DisposeAsync().ConfigureAwait(false);
             throw new ConnectFailure(
-                ConnectFailureKind.Refused,
-                isKeyMismatch
-                    ? KeyMismatchMessage(to)
-                    : $"{to} does not use TLS; start it with --tls, or omit --tls here",
+                isKeyMismatch ? ConnectFailureKind.Refused : ConnectFailureKind.Mute,
+                isKeyMismatch ? KeyMismatchMessage(to) : HandshakeFailedMessage(to),
                 failure
             );
         }
@@ -188,7 +183,7 @@ internal static class CoordinatorConnector
         $"the handshake with {to} failed; check that it is a sweep of this version with --listen {to}";
 
     private static string KeyMismatchMessage(NodeAddress to) =>
-        $"{to} uses a different secret or certificate than this process's --tls file";
+        $"{to} uses a different secret or certificate than this process; pass the file that its sweep printed with --tls";
 }
 
 /// <summary>A coordinator refused to admit this node. Retrying will not help.</summary>

@@ -12,7 +12,6 @@ namespace Simulation.Campaigns.Network;
 /// </summary>
 internal sealed class CoordinatorListener : IDisposable
 {
-    private const int TlsHandshakeByte = 0x16;
     private const int LoggedRefusalsMax = 100;
 
     private static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(5);
@@ -29,8 +28,9 @@ internal sealed class CoordinatorListener : IDisposable
 
     /// <summary>Starts listening.</summary>
     /// <exception cref="IOException">The address cannot be bound.</exception>
-    public CoordinatorListener(NodeAddress own, Entrance entrance)
+    public CoordinatorListener(Entrance entrance)
     {
+        NodeAddress own = entrance.Own;
         _entrance = entrance;
         _listener = new TcpListener(IPAddress.Parse(own.Host), own.Port);
         try
@@ -49,8 +49,8 @@ internal sealed class CoordinatorListener : IDisposable
     /// <summary>The bound address, with the actual port.</summary>
     public NodeAddress Address { get; }
 
-    /// <summary>The key that peers must hold, or null to admit any peer.</summary>
-    public ClusterKey? Key => _entrance.Key;
+    /// <summary>The key that peers must hold.</summary>
+    public ClusterKey Key => _entrance.Key;
 
     /// <summary>Sets the handler for connections from coordinators, which wait until it is set.</summary>
     public void SetMemberHandler(Action<FramedConnection, IPEndPoint> handler) =>
@@ -97,14 +97,12 @@ internal sealed class CoordinatorListener : IDisposable
             caller.NoDelay = true;
             from = (IPEndPoint)caller.RemoteEndPoint!;
             using var limit = new CancellationTokenSource(HandshakeTimeout);
-            isHandedOver = await HandshakeAsync(caller, from, limit.Token).ConfigureAwait(false);
+            await HandshakeAsync(caller, from, limit.Token).ConfigureAwait(false);
+            isHandedOver = true;
         }
         catch (AuthenticationException)
         {
-            LogRefusal(
-                from!,
-                "its secret or certificate is missing or differs from this process's --tls file"
-            );
+            LogRefusal(from!, "its secret or certificate is missing or differs from this process's");
         }
         catch (Exception gone)
             when (gone
@@ -125,49 +123,25 @@ internal sealed class CoordinatorListener : IDisposable
         }
     }
 
-    private async Task<bool> HandshakeAsync(Socket caller, IPEndPoint from, CancellationToken limit)
+    private async Task HandshakeAsync(Socket caller, IPEndPoint from, CancellationToken limit)
     {
-        byte[] first = new byte[1];
-        if (await caller.ReceiveAsync(first, SocketFlags.Peek, limit).ConfigureAwait(false) == 0)
-        {
-            return false;
-        }
-
-        bool isEncrypted = first[0] == TlsHandshakeByte;
-        if (isEncrypted && Key is null)
-        {
-            LogRefusal(from, "it uses --tls, but this process does not");
-            return false;
-        }
-
-        Stream stream = new NetworkStream(caller, ownsSocket: true);
-        if (isEncrypted)
-        {
-            var encrypted = new SslStream(stream);
-            await encrypted.AuthenticateAsServerAsync(Key!.ServerOptions(), limit).ConfigureAwait(false);
-            stream = encrypted;
-        }
-
+        SslStream stream = new(new NetworkStream(caller, ownsSocket: true));
+        await stream.AuthenticateAsServerAsync(Key.ServerOptions(), limit).ConfigureAwait(false);
         byte[] greeting = new byte[Handshake.LengthBytes];
         await stream.ReadExactlyAsync(greeting, limit).ConfigureAwait(false);
-        string? refusal =
-            Handshake.Read(greeting) is null ? "all nodes of a cluster must run the same version of simlab"
-            : isEncrypted || Key is null ? null
-            : "joining requires the cluster's secret or certificate; pass --tls FILE";
+        string? refusal = Handshake.Read(greeting) is null
+            ? "all nodes of a cluster must run the same version of simlab"
+            : null;
         var connection = new FramedConnection(stream);
         connection.Write(Encoding.UTF8.GetBytes(refusal ?? ""));
         if (refusal is not null)
         {
-            LogRefusal(
-                from,
-                Handshake.IsFromSimlab(greeting) ? refusal : "it is not simlab, or is an older version"
-            );
+            LogRefusal(from, refusal);
             connection.Close();
-            return true;
+            return;
         }
 
         await DispatchAsync(Handshake.Read(greeting)!.Value, connection, from).ConfigureAwait(false);
-        return true;
     }
 
     private async Task DispatchAsync(PeerRole caller, FramedConnection connection, IPEndPoint from)

@@ -8,9 +8,10 @@ using Google.Protobuf;
 namespace Simulation.Campaigns.Network;
 
 /// <summary>Passes the node's listener to the transport, which Akka constructs.</summary>
-internal sealed class ListenerSetup(CoordinatorListener door) : Setup
+internal sealed class ListenerSetup(CoordinatorListener? listener) : Setup
 {
-    public CoordinatorListener Listener { get; } = door;
+    /// <summary>The listener, or null if the node stays alone and opens no port.</summary>
+    public CoordinatorListener? Listener { get; } = listener;
 }
 
 /// <summary>
@@ -18,7 +19,7 @@ internal sealed class ListenerSetup(CoordinatorListener door) : Setup
 /// </summary>
 internal sealed class MemberTransport : Transport
 {
-    private readonly CoordinatorListener _listener;
+    private readonly CoordinatorListener? _listener;
     private readonly Address _localAddress;
 
     /// <summary>Called by Akka, which finds this class by its name in the configuration.</summary>
@@ -29,14 +30,15 @@ internal sealed class MemberTransport : Transport
         SchemeIdentifier = "tcp";
         MaximumPayloadBytes = FramedConnection.FrameBytesMax;
         _listener = system.Settings.Setup.Get<ListenerSetup>().Value.Listener;
-        _localAddress = AddressOf(_listener.Address.Host, _listener.Address.Port);
+        NodeAddress own = _listener?.Address ?? NodeAddress.Loopback;
+        _localAddress = AddressOf(own.Host, own.Port);
     }
 
     /// <inheritdoc/>
     public override Task<(Address, TaskCompletionSource<IAssociationEventListener>)> Listen()
     {
         var host = new TaskCompletionSource<IAssociationEventListener>();
-        _listener.SetMemberHandler((connection, from) => _ = AcceptAsync(host.Task, connection, from));
+        _listener?.SetMemberHandler((connection, from) => _ = AcceptAsync(host.Task, connection, from));
         return Task.FromResult((_localAddress, host));
     }
 
@@ -52,7 +54,9 @@ internal sealed class MemberTransport : Transport
             return new MemberAssociation(
                 _localAddress,
                 remoteAddress,
-                await CoordinatorConnector.OpenAsync(to, PeerRole.Member, _listener.Key).ConfigureAwait(false)
+                await CoordinatorConnector
+                    .OpenAsync(to, PeerRole.Member, _listener!.Key)
+                    .ConfigureAwait(false)
             );
         }
         catch (ConnectFailure failure)
@@ -64,7 +68,7 @@ internal sealed class MemberTransport : Transport
     /// <inheritdoc/>
     public override Task<bool> Shutdown()
     {
-        _listener.Dispose();
+        _listener?.Dispose();
         return Task.FromResult(true);
     }
 

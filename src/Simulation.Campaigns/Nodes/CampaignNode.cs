@@ -31,7 +31,7 @@ internal sealed class CampaignNode : IClusterNode
     private readonly Slots _slots;
     private volatile StoreFailure? _failure;
 
-    private CampaignNode(ActorSystem system, CampaignStore store, CoordinatorListener listener)
+    private CampaignNode(ActorSystem system, CampaignStore store, CoordinatorListener? listener)
     {
         _system = system;
         _store = store;
@@ -61,10 +61,14 @@ internal sealed class CampaignNode : IClusterNode
             Props.Create(() => new WorkerRegistryActor(campaigns, directory)),
             "gate"
         );
-        listener.SetWorkerHandler(
+        Address = listener?.Address;
+        listener?.SetWorkerHandler(
             (connection, from) => _ = WorkerRegistryActor.ReceiveAsync(gate, connection)
         );
     }
+
+    /// <summary>The address at which other processes can join, or null.</summary>
+    public NodeAddress? Address { get; }
 
     /// <summary>Whether the node has left its cluster or was downed after a network partition.</summary>
     public bool IsOver => _system.WhenTerminated.IsCompleted;
@@ -83,36 +87,33 @@ internal sealed class CampaignNode : IClusterNode
 
     /// <summary>Starts a coordinator.</summary>
     /// <param name="store">The store for its campaigns.</param>
-    /// <param name="own">The address to listen on.</param>
+    /// <param name="entrance">Its address and key, or null for a node that stays alone and opens no port.</param>
     /// <param name="join">The coordinators of an existing cluster, or none to start a new cluster.</param>
     /// <param name="patience">The timeout for joining.</param>
-    /// <param name="entrance">The admission policy, whose key is also used to join. By default, any peer is
-    /// admitted.</param>
     /// <exception cref="IOException">No coordinator responded in time, or one refused this node.</exception>
     public static async Task<CampaignNode> CoordinateAsync(
         CampaignStore store,
-        NodeAddress own,
+        Entrance? entrance,
         IReadOnlyList<NodeAddress> join,
-        TimeSpan patience,
-        Entrance? entrance = null
+        TimeSpan patience
     )
     {
         long begin = Environment.TickCount64;
-        var listener = new CoordinatorListener(own, entrance ?? Entrance.Unlocked);
+        CoordinatorListener? listener = entrance is null ? null : new(entrance);
         try
         {
             if (join.Count > 0)
             {
                 // Probe first, because Akka retries forever and does not report why joining fails.
                 (_, FramedConnection connection) = await CoordinatorConnector
-                    .ConnectToAnyAsync(join, PeerRole.Asking, listener.Key, patience)
+                    .ConnectToAnyAsync(join, PeerRole.Asking, listener!.Key, patience)
                     .ConfigureAwait(false);
                 connection.Close();
             }
         }
         catch (IOException)
         {
-            listener.Dispose();
+            listener?.Dispose();
             throw;
         }
 

@@ -19,7 +19,7 @@ internal sealed class WorkerNode : IClusterNode
     private static readonly TimeSpan LeaveTimeout = TimeSpan.FromSeconds(4);
 
     private readonly string _id;
-    private readonly ClusterKey? _key;
+    private readonly ClusterKey _key;
     private readonly TimeSpan _reconnectTimeout;
     private readonly ActorSystem _system;
     private readonly IActorRef _proxy;
@@ -28,7 +28,7 @@ internal sealed class WorkerNode : IClusterNode
     private volatile bool _isLeaving;
     private volatile bool _isOver;
 
-    private WorkerNode(string id, ClusterKey? key, TimeSpan patience, Line line)
+    private WorkerNode(string id, ClusterKey key, TimeSpan patience, Line line)
     {
         (_id, _key, _session) = (id, key, line);
         _reconnectTimeout = patience < ReconnectTimeoutMax ? patience : ReconnectTimeoutMax;
@@ -55,7 +55,7 @@ internal sealed class WorkerNode : IClusterNode
     /// worker.</exception>
     public static async Task<WorkerNode> JoinAsync(
         IReadOnlyList<NodeAddress> join,
-        ClusterKey? key,
+        ClusterKey key,
         TimeSpan patience
     )
     {
@@ -86,7 +86,7 @@ internal sealed class WorkerNode : IClusterNode
     private static async Task<Line> ConnectAsync(
         IReadOnlyList<NodeAddress> join,
         string id,
-        ClusterKey? key,
+        ClusterKey key,
         TimeSpan patience
     )
     {

@@ -126,7 +126,16 @@ internal sealed class CalibrateCommand : Command
             return ExitCode.WrongInput;
         }
 
-        if (FileOutput.WriteFile(_shell, target, text))
+        if (parsed.GetValue(_output) is null && target != "-")
+        {
+            target = DefaultName.Write(target, text);
+        }
+        else
+        {
+            FileOutput.WriteFile(_shell, target, text);
+        }
+
+        if (target != "-")
         {
             string header = string.Concat(
                 text.Split('\n')

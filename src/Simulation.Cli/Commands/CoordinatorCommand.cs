@@ -32,7 +32,7 @@ internal sealed class CoordinatorCommand : Command
         isRequired: true
     );
     private readonly Option<SimDuration?> _joinLimit = ClusterCommandOptions.JoinLimitOption();
-    private readonly Option<ClusterKey?> _tls = ClusterCommandOptions.TlsOption();
+    private readonly Option<ClusterSecret?> _tls = ClusterCommandOptions.TlsOption();
 
     public CoordinatorCommand(Shell shell)
         : base("coordinator", HelpText)
@@ -47,15 +47,15 @@ internal sealed class CoordinatorCommand : Command
             CampaignStore store = ClusterCommandOptions.OpenStore(parsed.GetValue(_store)!);
             NodeAddress[] join = parsed.GetValue(_joinAddresses)!;
             NodeAddress own = _listenAddress.ResolveAddress(parsed, shell) ?? join[0].SeenFromHere();
-            Entrance entrance = new(parsed.GetValue(_tls), shell.Say);
+            Entrance entrance = new(own, _tls.SecretOf(parsed).Key, shell.Say);
             return (int)
                 new Membership(shell, join, _joinLimit.JoinTimeout(parsed))
                     .RunAsync(
                         async (timeout, isRejoin) =>
                             isRejoin
-                                ? await RejoinAsync(store, own, join, entrance).ConfigureAwait(false)
+                                ? await RejoinAsync(store, join, entrance).ConfigureAwait(false)
                                 : await CampaignNode
-                                    .CoordinateAsync(store, own, join, timeout, entrance)
+                                    .CoordinateAsync(store, entrance, join, timeout)
                                     .ConfigureAwait(false)
                     )
                     .GetAwaiter()
@@ -68,7 +68,6 @@ internal sealed class CoordinatorCommand : Command
     /// </summary>
     private static async Task<CampaignNode> RejoinAsync(
         CampaignStore store,
-        NodeAddress own,
         NodeAddress[] join,
         Entrance entrance
     )
@@ -76,13 +75,13 @@ internal sealed class CoordinatorCommand : Command
         try
         {
             return await CampaignNode
-                .CoordinateAsync(store, own, join, RejoinTimeout, entrance)
+                .CoordinateAsync(store, entrance, join, RejoinTimeout)
                 .ConfigureAwait(false);
         }
         catch (IOException)
         {
             return await CampaignNode
-                .CoordinateAsync(store, own, [], RejoinTimeout, entrance)
+                .CoordinateAsync(store, entrance, [], RejoinTimeout)
                 .ConfigureAwait(false);
         }
     }

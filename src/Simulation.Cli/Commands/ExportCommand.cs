@@ -1,11 +1,11 @@
 using System.CommandLine;
+using System.Text;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Output;
 using Simulation.Cli.Stored;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Histories;
-using Simulation.Histories.Writing;
 using Simulation.Kernel.Determinism;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Tracing;
@@ -105,7 +105,7 @@ internal sealed class ExportCommand : Command
         string file = format switch
         {
             HistoryFormat => WriteHistory(run, repeater, workload, parsed.GetValue(_file)),
-            EventsFormat => WriteEvents(run, repeater, parsed.GetValue(_file) ?? StorageManifest.EventsFile),
+            EventsFormat => WriteEvents(run, repeater, parsed.GetValue(_file)),
             _ => WriteForTool(run, repeater, parsed),
         };
         DeterminismLayer.Release();
@@ -123,9 +123,10 @@ internal sealed class ExportCommand : Command
             one.Name == parsed.GetValue(_targetFormat)
         );
         string? workload = parsed.GetValue(_workload);
-        string file = parsed.GetValue(_file) ?? exporter.File;
+        string? file = parsed.GetValue(_file);
         if (
-            exporter.Data == ExportedData.Metrics
+            file is not null
+            && exporter.Data == ExportedData.Metrics
             && run.Find(exporter.File) is { } stored
             && Path.GetFullPath(stored) == Path.GetFullPath(file)
         )
@@ -136,12 +137,8 @@ internal sealed class ExportCommand : Command
             );
         }
 
-        FileOutput.WriteFile(
-            _shell,
-            file,
-            run.Export(exporter, workload) ?? FromRepeat(run, exporter, workload, repeater)
-        );
-        return file;
+        string text = run.Export(exporter, workload) ?? FromRepeat(run, exporter, workload, repeater);
+        return Create(file, exporter.File, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
     }
 
     private static string FromRepeat(
@@ -163,35 +160,23 @@ internal sealed class ExportCommand : Command
         string name = workload is null
             ? HistoryFiles.OnlyName
             : run.Outline?.HistoryOf(workload) ?? HistoryFiles.NameOf(workload);
-        string file = target ?? name;
         if (run.FindHistory(name) is { } stored)
         {
-            Copy(stored, file, () => HistoryFiles.Open(stored));
-            return file;
+            return Copy(stored, target, name, () => HistoryFiles.Open(stored));
         }
 
         RunResult result = repeater.RecreateHistories(run);
         CheckWorkload([.. result.Workloads.Select(one => one.Name)], workload, needsOne: true);
         History history = FilterWorkload(result, workload).Workloads[0].Told;
-        if (file == "-")
-        {
-            HistoryJsonl.Write(history, _shell.Out);
-        }
-        else
-        {
-            Create(file, stream => HistoryFiles.Write(history, stream));
-        }
-
-        return file;
+        return Create(target, name, stream => HistoryFiles.Write(history, stream));
     }
 
     /// <summary>Writes to a temporary file first, so that the log of a different run is never left behind.</summary>
-    private string WriteEvents(StoredRun run, StoredRunRepeater repeater, string file)
+    private string WriteEvents(StoredRun run, StoredRunRepeater repeater, string? file)
     {
         if (run.FindEvents() is { } stored)
         {
-            Copy(stored, file, () => File.OpenRead(stored));
-            return file;
+            return Copy(stored, file, StorageManifest.EventsFile, () => File.OpenRead(stored));
         }
 
         string partial = FileOutput.WriteTo(Path.GetTempPath(), Path.GetTempFileName);
@@ -200,8 +185,7 @@ internal sealed class ExportCommand : Command
             FileOutput.WriteTo(partial, () =>
                 StoredRunRepeater.WithEventLog(partial, events => repeater.Recreate(run, events))
             );
-            Copy(partial, file, () => File.OpenRead(partial));
-            return file;
+            return Copy(partial, file, StorageManifest.EventsFile, () => File.OpenRead(partial));
         }
         finally
         {
@@ -209,29 +193,37 @@ internal sealed class ExportCommand : Command
         }
     }
 
-    private void Copy(string stored, string file, Func<Stream> open)
+    private string Copy(string stored, string? file, string usual, Func<Stream> open)
     {
-        if (Path.GetFullPath(file) == Path.GetFullPath(stored))
+        if (Path.GetFullPath(file ?? usual) == Path.GetFullPath(stored))
         {
-            return;
+            return file ?? usual;
         }
 
-        using Stream source = FileOutput.WriteTo(file, open);
-        if (file != "-")
-        {
-            Create(file, source.CopyTo);
-            return;
-        }
-
-        using StreamReader text = new(source);
-        while (text.ReadLine() is { } line)
-        {
-            _shell.Out.Write(line + "\n");
-        }
+        using Stream source = FileOutput.WriteTo(file ?? usual, open);
+        return Create(file, usual, source.CopyTo);
     }
 
-    private static void Create(string file, Action<Stream> write) =>
-        FileOutput.WriteTo(file, () => AtomicFiles.Write(file, write));
+    /// <summary>Writes the file that the user named, or else one like the usual one, and returns its path.</summary>
+    private string Create(string? file, string usual, Action<Stream> write)
+    {
+        switch (file)
+        {
+            case null:
+                return DefaultName.Write(usual, write);
+            case "-":
+                using (MemoryStream bytes = new())
+                {
+                    write(bytes);
+                    _shell.Out.Write(Encoding.UTF8.GetString(bytes.GetBuffer(), 0, (int)bytes.Length));
+                }
+
+                return file;
+            default:
+                FileOutput.WriteTo(file, () => AtomicFiles.Write(file, write));
+                return file;
+        }
+    }
 
     private static void CheckWorkload(List<string> names, string? workload, bool needsOne)
     {

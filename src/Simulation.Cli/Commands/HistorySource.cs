@@ -106,6 +106,11 @@ internal sealed record HistorySource(string Location, History? Recreated = null)
             .. Directory
                 .GetFiles(run.Folder, HistoryFiles.Pattern)
                 .Select(path => HistoryFiles.UncompressedName(Path.GetFileName(path)))
+                .Concat(
+                    run.Manifest?.Histories.Select(one => one.File)
+                        .Where(file => run.Locate(file) is not null)
+                        ?? []
+                )
                 .Where(file => file.EndsWith(".jsonl", StringComparison.Ordinal))
                 .Distinct(StringComparer.Ordinal)
                 .Select(file => new HistorySource(Path.Combine(run.Folder, file))

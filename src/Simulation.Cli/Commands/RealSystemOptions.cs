@@ -49,7 +49,7 @@ internal sealed class RealSystemOptions
         LoadedScenario scenario = laboratory.Load(source);
         if (scenario.ProblemCount == 0)
         {
-            OwnNetwork.EnterFor(scenario.Runs.Select(run => run.Scenario!), source.Text);
+            OwnNetwork.EnterFor([.. scenario.Runs.Select(run => run.Scenario!)], source.Text);
         }
 
         return scenario;

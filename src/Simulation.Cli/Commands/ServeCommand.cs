@@ -17,13 +17,13 @@ internal sealed class ServeCommand : Command
 {
     private const string HelpText = """
         Open the lab in a web browser: watch examples and your own runs, compare them, and follow sweeps.
-        Local users can also add faults with a click, and edit and run scenarios, unless --read-only or
+        You can also add faults with a click, and edit and run scenarios, unless --read-only or
         --listen is given.
 
         Examples:
           simlab serve
           simlab serve --port 9000 --read-only
-          simlab serve --listen 10.0.0.5    # no authentication
+          simlab serve --listen 10.0.0.5    # for those who have the printed token
         """;
 
     private const int DefaultPort = 8080;
@@ -80,8 +80,7 @@ internal sealed class ServeCommand : Command
         new("--listen")
         {
             Description =
-                "The local IP address to listen on, or 0.0.0.0 for all. Anyone who can connect can read "
-                + "the results.",
+                "The local IP address to listen on, or 0.0.0.0 for all. Other machines need the printed token.",
             HelpName = "ADDRESS",
             DefaultValueFactory = _ => IPAddress.Loopback,
             CustomParser = result =>
@@ -127,7 +126,7 @@ internal sealed class ServeCommand : Command
         LabServer server = await OpenAsync(root, validator, rerunner, events, parsed).ConfigureAwait(false);
         await using (server.ConfigureAwait(false))
         {
-            _shell.Out.Write($"simlab is at {server.Address}   Press Ctrl+C to stop\n");
+            _shell.Out.Write($"simlab is at {server.AddressWithToken}   Press Ctrl+C to stop\n");
             while (!_shell.IsInterrupted)
             {
                 await Task.Delay(PollInterval).ConfigureAwait(false);
@@ -151,8 +150,7 @@ internal sealed class ServeCommand : Command
         if (!IPAddress.IsLoopback(address))
         {
             _shell.Say(
-                $"simlab: anyone who can reach {address} can read these results, without a password "
-                    + $"or encryption"
+                $"simlab: connections to {address} are not encrypted, so use a network that you trust"
             );
         }
 

@@ -9,6 +9,7 @@ using Simulation.Experiments.Lab;
 using Simulation.Experiments.Sweeps;
 using Simulation.Language.Shrinking;
 using Simulation.Reports;
+using Simulation.Results.Problems;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
@@ -85,7 +86,7 @@ internal sealed class ShrinkCommand : Command
                 : run.Resolved,
             original
         );
-        string path = parsed.GetValue(_file) ?? DefaultPath(scenario.Name, source.Path);
+        string path = parsed.GetValue(_file) ?? FileName.Within(FileName.Of(scenario.Name), ".shrunk.yaml");
         string? script = run.Scenario?.Script?.Script.Source.File;
         WriteResult(
             parsed,
@@ -104,13 +105,6 @@ internal sealed class ShrinkCommand : Command
             applications = result.Applications;
         }
     }
-
-    /// <summary>Returns the default output, which must differ from the input when that is shrunk again.</summary>
-    private static string DefaultPath(string name, string input) =>
-        FileName.Within(FileName.Of(name), ".shrunk.yaml") is var usual
-        && Path.GetFullPath(usual) != Path.GetFullPath(input)
-            ? usual
-            : FileName.Within(FileName.Of(name), ".shrunk-2.yaml");
 
     private (PlannedRun? Run, Tried? Outcome) FirstFailure(LoadedScenario scenario, Action<RunResult> check)
     {
@@ -150,9 +144,12 @@ internal sealed class ShrinkCommand : Command
 
     private void WriteResult(ParseResult parsed, string path, ShrinkSummary summary)
     {
+        string text = Redaction.WithReferences(summary.FileText);
+
         // A search that reaches its time limit has succeeded, so only an interrupt makes the result partial.
-        path = PartialOutput.WriteScenario(_shell, path, summary.FileText, _shell.IsInterrupted);
-        _shell.NoteSecretsIn(path == "-" ? "the scenario" : path, summary.FileText);
+        path = parsed.GetValue(_file) is null
+            ? DefaultName.Write(path, text)
+            : PartialOutput.WriteScenario(_shell, path, text, _shell.IsInterrupted);
         if (path != "-")
         {
             _output.Read(parsed, _shell).Print(summary.ToReport(path));

@@ -5,6 +5,7 @@ using Simulation.Cli.Lab;
 using Simulation.Cli.Output;
 using Simulation.Experiments.Lab;
 using Simulation.Reports;
+using Simulation.Results.Problems;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Cli.Commands;
@@ -91,11 +92,12 @@ internal sealed class ValidateCommand : Command
         OutputEstimate.Warn(shell.Say, file, scenario, storage: default);
         if (isResolved)
         {
-            shell.NoteSecretsIn("the resolved scenario", scenario.Runs.Select(run => run.Resolved));
             shell.Out.Write(
                 string.Join(
                     "---\n",
-                    scenario.Runs.Select(run => FormatPercentileFits(run) + ResolveWithDefaults(run))
+                    scenario.Runs.Select(run =>
+                        FormatPercentileFits(run) + Redaction.WithReferences(ResolveWithDefaults(run))
+                    )
                 )
             );
         }

@@ -8,6 +8,7 @@ using Simulation.Experiments.Lab;
 using Simulation.Language.Problems;
 using Simulation.Real;
 using Simulation.Real.Adapters;
+using Simulation.Real.Faults;
 using Simulation.Real.Targets;
 using Simulation.Reports;
 using Simulation.Scenarios.Running;
@@ -197,7 +198,7 @@ internal sealed class ValidateRealCommand : Command
         List<PlannedRun> planned = [.. plans.SelectMany(plan => plan.RealRuns)];
         OwnNetwork.EnterIf(
             checks.Exists(check => check.NeedsOwnNetwork)
-                || planned.Exists(run => OwnNetwork.IsRequested(run.Scenario!)),
+                || planned.Exists(run => NetworkChoice.IsRequested(run.Scenario!)),
             input: null
         );
         plans.ForEach(plan => plan.Simulate(() => _shell.IsInterrupted));

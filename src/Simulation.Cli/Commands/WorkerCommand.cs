@@ -20,7 +20,7 @@ internal sealed class WorkerCommand : Command
 
         Examples:
           simlab sweep scenarios/swarm.yaml --seeds 1..100000 --listen 10.0.0.5:5101
-          simlab worker --join 10.0.0.5:5101
+          simlab worker --join 10.0.0.5:5101 --tls cluster.secret
         """;
 
     private readonly Option<NodeAddress[]> _joinAddresses = ClusterCommandOptions.JoinOption(
@@ -30,7 +30,7 @@ internal sealed class WorkerCommand : Command
     private readonly BatchFlags _batch = new("Other workers take over unfinished trials. Default: no limit.");
     private readonly Option<SimDuration?> _joinLimit = ClusterCommandOptions.JoinLimitOption();
     private readonly Option<bool> _isolate = ClusterCommandOptions.IsolateOption();
-    private readonly Option<ClusterKey?> _tls = ClusterCommandOptions.TlsOption();
+    private readonly Option<ClusterSecret?> _tls = ClusterCommandOptions.TlsOption();
     private readonly Option<bool> _allowPrograms = CommonOptions.Flag(
         "--allow-programs",
         "Also run trials that have scripts or load assemblies. That code runs with your permissions. "
@@ -49,6 +49,7 @@ internal sealed class WorkerCommand : Command
         SetAction(parsed =>
         {
             NodeAddress[] join = parsed.GetValue(_joinAddresses)!;
+            ClusterKey key = _tls.SecretOf(parsed).Key;
             int jobs = _batch.JobsOf(parsed);
             _batch.Apply(parsed, shell);
             ILaboratory? threads = parsed.GetValue(_isolate) ? null : laboratory;
@@ -58,7 +59,7 @@ internal sealed class WorkerCommand : Command
                         (timeout, _) =>
                             OpenAsync(
                                 join,
-                                parsed.GetValue(_tls),
+                                key,
                                 jobs,
                                 text =>
                                     TrialSlot.Open(text, shell.Say, threads, parsed.GetValue(_allowPrograms)),
@@ -71,7 +72,7 @@ internal sealed class WorkerCommand : Command
 
         async Task<IClusterNode> OpenAsync(
             NodeAddress[] join,
-            ClusterKey? key,
+            ClusterKey key,
             int jobs,
             Func<string, ITrialRunner?> open,
             TimeSpan timeout

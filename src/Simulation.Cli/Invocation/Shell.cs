@@ -164,15 +164,6 @@ internal sealed class Shell : IDisposable
             LineWrapper.Wrap(VisibleText.Of(text).ReplaceLineEndings("\n").TrimEnd('\n'), Width) + "\n"
         );
 
-    /// <summary>Prints a note if a file that has to be stored unmasked contains a secret.</summary>
-    internal void NoteSecretsIn(string file, params IEnumerable<string> contents)
-    {
-        if (contents.Any(Redaction.IsSensitive))
-        {
-            Say("note: " + Redaction.NoteOn(file));
-        }
-    }
-
     /// <summary>
     /// Treats SIGTERM as Ctrl+C until the result is disposed. Exits with code 130 if shutdown takes over 30
     /// seconds.

@@ -160,6 +160,7 @@ internal sealed class Laboratory(KindCatalog kinds, Shell? shell = null) : ILabo
         {
             FileRefusal = files.RefusalOf,
             OnUserCodeLoaded = onUserCodeLoaded,
+            IsReceived = path => ReceivedCode.Includes(source, path),
             IsScriptTrusted = code =>
                 source.AllowsScripts
                 || shell?.Variable(ScenarioFileReader.ScriptsVariable) == "1"

@@ -1,9 +1,7 @@
 using System.Text.Json;
-using Simulation.Checkers;
 using Simulation.Cli.Stored;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
-using Simulation.Language.Yaml;
 using Simulation.Reports;
 using Simulation.Reports.Files;
 using Simulation.Results.Running;
@@ -38,47 +36,30 @@ internal sealed record RunVerdict(RunResult Run, ExitCode Exit)
     public static RunVerdict? Read(string folder) =>
         RunOutline.Read(folder) is { } outline
             ? StoredJson.Read(Path.Combine(folder, "result.json"), root =>
-                Read(outline.Run, root.GetProperty("runs")[0], StoredFiles.ListInScenario(folder, "check"))
+                Read(outline.Run, root.GetProperty("runs")[0])
             )
             : null;
 
-    private static RunVerdict Read(RunResult outline, JsonElement run, IReadOnlyList<YamlNode> checks) =>
+    private static RunVerdict Read(RunResult outline, JsonElement run) =>
         new(
             outline with
             {
                 Expectations = [.. Failed(run, "expectations").Select(ReadExpectation)],
-                Models =
-                [
-                    .. Failed(run, "models").Select(ReadModel).Where(model => !IsWarning(model, run, checks)),
-                ],
+                Models = [.. Failed(run, "models").Where(model => IsRequired(model, run)).Select(ReadModel)],
             },
             (ExitCode)run.GetProperty("exit").GetInt32()
         );
 
     /// <summary>
-    /// Returns whether a violated model is no failure. <c>result.json</c> does not record that, so it is taken from the
-    /// entry of <c>check:</c> or the expectation that requested the model.
+    /// Returns whether a violated model is a failure. In results that do not record this, it was one only in a failed
+    /// run, and only through an expectation if there were any.
     /// </summary>
-    private static bool IsWarning(ModelOutcome model, JsonElement run, IReadOnlyList<YamlNode> checks)
-    {
-        YamlMap? check = checks
-            .OfType<YamlMap>()
-            .FirstOrDefault(one =>
-                (one["history"] as YamlScalar)?.Text == model.Workload
-                && (one["models"] as YamlList)?.Items.OfType<YamlScalar>().Any(name => IsModel(name.Text))
-                    == true
-            );
-        return check is not null
-            ? check["severity"] is YamlScalar { Text: "warn" }
-            : run.GetProperty("expectations")
-                .EnumerateArray()
-                .Any(one =>
-                    one.Text("that").Split($"({model.Workload}) is not ") is [_, var name] && IsModel(name)
-                );
-
-        bool IsModel(string name) =>
-            name == ConsistencyModels.AllOfThem || ConsistencyModels.Find(name)?.Name == model.Model;
-    }
+    private static bool IsRequired(JsonElement model, JsonElement run) =>
+        model.TryGetProperty("severity", out JsonElement severity) ? severity.ValueEquals("error")
+        : run.GetProperty("expectations").GetArrayLength() == 0
+            ? run.GetProperty("exit").GetInt32() == (int)ExitCode.Failed
+        : Failed(run, "expectations")
+            .Any(one => one.Text("because").Contains(model.Text("because"), StringComparison.Ordinal));
 
     private static IEnumerable<JsonElement> Failed(JsonElement run, string list) =>
         run.GetProperty(list).EnumerateArray().Where(one => one.Text("judgement") == "failed");

@@ -71,10 +71,10 @@ internal static class WhatIf
     private static Rerun Describe(WhatIfScenario scenario, RerunRequest request, ExerciseWhatIf? exercise)
     {
         (string written, string resolved) = scenario.Prune();
-        return new(null, resolved, [])
+        return new(null, Redaction.WithReferences(resolved), [])
         {
             Scenario = exercise?.WriteAnswer(scenario)
-                ?? (request.IsResolved ? StoredRun.ResolvedNote + written : written),
+                ?? Redaction.WithReferences(request.IsResolved ? StoredRun.ResolvedNote + written : written),
             Settings = request.IsResolved ? null : SettingsJson.Write(scenario, exercise),
         };
     }

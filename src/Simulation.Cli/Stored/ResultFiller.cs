@@ -28,7 +28,7 @@ internal sealed class ResultFiller(StoredRun run, StoredRunRepeater repeater)
         [
             .. (run.Manifest?.Histories ?? [])
                 .Select(history => history.File)
-                .Where(file => run.Find(file) is null && HistoryFiles.Find(run.Folder, file) is not null),
+                .Where(file => run.Find(file) is null && run.Locate(file) is not null),
         ];
         bool needsRepeat = LacksEvents || run.OmittedHistories.Count > 0;
         if (!needsRepeat && compressed.Length == 0)
@@ -39,13 +39,7 @@ internal sealed class ResultFiller(StoredRun run, StoredRunRepeater repeater)
         StagingFolder staging = new(run.Folder, $"{Environment.ProcessId}");
         try
         {
-            foreach (
-                var equal in compressed.GroupBy(file => run.HashOf(file) ?? file, StringComparer.Ordinal)
-            )
-            {
-                Decompress(staging, equal.First(), equal.Skip(1));
-            }
-
+            Array.ForEach(compressed, file => Decompress(staging, file));
             if (needsRepeat)
             {
                 Recreate(staging);
@@ -95,7 +89,7 @@ internal sealed class ResultFiller(StoredRun run, StoredRunRepeater repeater)
         ];
         Dictionary<string, string> written = missing is []
             ? []
-            : HistoryFiles.Write(staging.Path, result, leanBytesMax: null);
+            : HistoryFiles.Write(staging.Path, result, leanBytesMax: null, copyBytesMax: long.MaxValue);
         Array.ForEach(missing, file => Publish(staging, file));
         if (run.Manifest is null)
         {
@@ -127,17 +121,11 @@ internal sealed class ResultFiller(StoredRun run, StoredRunRepeater repeater)
         ];
     }
 
-    /// <summary>Decompresses a history, and links the histories with the same content to it.</summary>
-    private void Decompress(StagingFolder staging, string file, IEnumerable<string> equalFiles)
+    private void Decompress(StagingFolder staging, string file)
     {
         using Stream content = HistoryFiles.Open(run.FindHistory(file)!);
         AtomicFiles.Write(Path.Combine(staging.Path, file), content.CopyTo);
         Publish(staging, file);
-        foreach (string equal in equalFiles)
-        {
-            NativeFiles.LinkOrCopy(Path.Combine(run.Folder, file), Path.Combine(staging.Path, equal));
-            Publish(staging, equal);
-        }
     }
 
     private void Publish(StagingFolder staging, string file)

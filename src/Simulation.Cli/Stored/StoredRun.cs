@@ -37,7 +37,7 @@ internal sealed class StoredRun(string folder)
         [
             .. (Outline?.Workloads ?? [])
                 .Select(workload => Outline!.HistoryOf(workload.Name))
-                .Where(file => HistoryFiles.Find(folder, file) is null),
+                .Where(file => Locate(file) is null),
         ];
 
     /// <summary>Returns the path of a file in the folder.</summary>
@@ -47,12 +47,19 @@ internal sealed class StoredRun(string folder)
     /// <summary>Returns the recorded SHA-256 hash of a history file.</summary>
     public string? HashOf(string file) => Manifest?.Histories.FirstOrDefault(one => one.File == file)?.Sha256;
 
+    /// <summary>Returns the path of a history, or else of another workload's with the same content.</summary>
+    public string? Locate(string file) =>
+        HistoryFiles.Find(folder, file)
+        ?? (HashOf(file) is { } hash ? Manifest!.Histories.Where(one => one.Sha256 == hash) : [])
+            .Select(one => HistoryFiles.Find(folder, one.File))
+            .FirstOrDefault(path => path is not null);
+
     /// <summary>
     /// Returns the path of a history. It is verified, because a truncated file reads without an error.
     /// </summary>
     public string? FindHistory(string file)
     {
-        string? path = HistoryFiles.Find(folder, file);
+        string? path = Locate(file);
         if (path is null || HashOf(file) is not { } recorded)
         {
             return

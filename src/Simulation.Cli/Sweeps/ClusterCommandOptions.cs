@@ -20,8 +20,7 @@ internal static class ClusterCommandOptions
         new("--listen")
         {
             Description =
-                "Accept workers at this address. Without --tls, anyone who can reach it can join. "
-                + "Default: a local address with a free port.",
+                "Accept workers that have the secret at this address. Default: none, or a free port with --join.",
             HelpName = "HOST:PORT",
             CustomParser = result => ResolveAddress(result, result.Tokens[0].Value),
         };
@@ -37,19 +36,19 @@ internal static class ClusterCommandOptions
                 [.. result.Tokens.Select(token => ResolveAddress(result, token.Value)).OfType<NodeAddress>()],
         };
 
-    public static Option<ClusterKey?> TlsOption() =>
+    public static Option<ClusterSecret?> TlsOption() =>
         new("--tls")
         {
             Description =
-                "Encrypt connections and admit only processes with the same file: a secret (openssl "
-                + "rand -hex 32 > lab.secret), or a certificate with its private key (PEM or PKCS #12).",
+                "The file that all processes of a cluster share: a secret, or a certificate with its private key "
+                + "(PEM or PKCS #12). Default: a secret that simlab creates for your account.",
             HelpName = "FILE",
             CustomParser = result =>
             {
                 string path = result.Tokens[0].Value;
                 try
                 {
-                    return ClusterKey.Read(path);
+                    return new(path, ClusterKey.Read(path));
                 }
                 catch (Exception wrong)
                     when (wrong is IOException or UnauthorizedAccessException or FormatException)
@@ -61,6 +60,9 @@ internal static class ClusterCommandOptions
                 }
             },
         };
+
+    public static ClusterSecret SecretOf(this Option<ClusterSecret?> tls, ParseResult parsed) =>
+        parsed.GetValue(tls) ?? ClusterSecret.OfUser();
 
     public static Option<string?> StoreOption(string summary, bool isRequired = false) =>
         new("--store")

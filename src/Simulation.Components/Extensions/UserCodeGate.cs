@@ -36,6 +36,9 @@ public sealed class UserCodeGate(string? refusal, IReadOnlyList<string>? allowed
     /// <summary>Called after an assembly is loaded and before any of its code runs.</summary>
     public Action<UserCodeGate>? OnLoaded { get; init; }
 
+    /// <summary>Returns whether a full path came with a stored result, and the user has not named it.</summary>
+    internal Func<string, bool>? IsReceived { get; init; }
+
     /// <summary>Calls a function with this gate in force on the calling thread.</summary>
     public T Enforce<T>(Func<T> action)
     {
@@ -72,6 +75,16 @@ public sealed class UserCodeGate(string? refusal, IReadOnlyList<string>? allowed
         if (Files.Find(known => known.Path == path).Hash is { } admitted)
         {
             return admitted;
+        }
+
+        if (IsReceived?.Invoke(path) == true)
+        {
+            throw new UnusableAssembly(
+                $"'{file}' is inside the results, and opening them runs no code from there"
+            )
+            {
+                Suggestion = "if you trust it, pass its folder with --code",
+            };
         }
 
         string hash = HashOf(file);

@@ -38,7 +38,11 @@ internal static class ScenarioSettings
     /// <summary>Returns the values by their dotted paths in file order, or null if the text is no scenario.</summary>
     public static IReadOnlyDictionary<string, string>? Of(string? text)
     {
-        if (text is null || YamlReader.Read("scenario", text, new ProblemList()) is not YamlMap root)
+        if (
+            text is null
+            || YamlReader.Read("scenario", Redaction.WithReferences(text), new ProblemList())
+                is not YamlMap root
+        )
         {
             return null;
         }

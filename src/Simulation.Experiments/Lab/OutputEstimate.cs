@@ -54,10 +54,8 @@ internal static class OutputEstimate
             return;
         }
 
-        // Large files of equal size in one folder are hard links to a shared history.
         long bytes = new DirectoryInfo(folder)
             .EnumerateFiles("*", SearchOption.AllDirectories)
-            .DistinctBy(file => (file.DirectoryName, file.Length))
             .Sum(file => file.Length);
         if (bytes > LargeResultBytes)
         {

@@ -2,7 +2,9 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
+using Simulation.Results.Problems;
 using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
 
 namespace Simulation.Experiments.Sweeps;
@@ -52,9 +54,36 @@ internal sealed record SweepBrief(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string[]? ExtensionHashes { get; init; }
 
+    /// <summary>
+    /// Tells apart the sweeps that differ only in their secrets, or null. It is too short to confirm a guess.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? SecretsHash { get; init; }
+
     /// <summary>The explicit trials of a guided sweep, or null to run every cell under every seed.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TrialDraw[]? Draws { get; init; }
+
+    /// <summary>Returns the brief with references in place of its secrets, which the environment then has.</summary>
+    public SweepBrief WithoutSecrets()
+    {
+        SweepBrief hidden = this with
+        {
+            Sets = Array.ConvertAll(Sets, Redaction.WithReferences),
+            Texts = new(
+                Texts.ToDictionary(one => one.Key, one => Redaction.WithReferences(one.Value)),
+                StringComparer.Ordinal
+            ),
+        };
+        string all = string.Join('\n', hidden.Sets.Concat(hidden.Texts.Values));
+        SecretReferences.Export(all);
+        return SecretReferences.VariablesIn(all).Any()
+            ? hidden with
+            {
+                SecretsHash = RunId.Of(SecretReferences.Resolve(all)),
+            }
+            : hidden;
+    }
 
     public ulong SeedOf(int trial) => Draws?[trial].Seed ?? FirstSeed + (ulong)(trial / Cells);
 

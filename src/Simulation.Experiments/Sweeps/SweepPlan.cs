@@ -97,12 +97,18 @@ internal sealed record SweepPlan(
             IsGuided = isGuided,
             Extensions = source.Extensions.Count == 0 ? null : [.. source.Extensions],
             ExtensionHashes = scenario.NamesUserCode ? [.. scenario.ExtensionHashes] : null,
-        };
+        }.WithoutSecrets();
         return new SweepPlan(scenario.Name, cells, seeds, spec, OptionsOf(spec))
         {
             HasExpectations = scenario.Runs.Any(run =>
                 run.Scenario
-                    is not { Expectations.Count: 0, Reached.Count: 0, LivenessLine: 0, HasPrograms: false }
+                    is not {
+                        Expectations.Count: 0,
+                        Options.Check.Count: 0,
+                        Reached.Count: 0,
+                        LivenessLine: 0,
+                        HasPrograms: false
+                    }
             ),
         };
     }

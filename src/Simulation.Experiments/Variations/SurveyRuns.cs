@@ -6,6 +6,7 @@ using Simulation.Language.Yaml;
 using Simulation.Measurement.Expressions;
 using Simulation.Reports.Variations;
 using Simulation.Results.Running;
+using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
@@ -130,26 +131,12 @@ internal sealed class SurveyRuns
 
     private SurveyedFault Measure(RunResult run, SingleFault fault)
     {
-        // Once a scenario has expectations, it does not require the models that only 'check' names.
-        bool IsRequired(ModelOutcome model) =>
-            _plan.Cell.Expectations.Count == 0
-            || _plan.Cell.Expectations.Any(one =>
-                one.Expectation switch
-                {
-                    Expectation.IsModel claim => (claim.Workload, claim.Model)
-                        == (model.Workload, model.Model),
-                    Expectation.Satisfies claim => claim.Workload == model.Workload
-                        && claim.Models.Contains(model.Model, StringComparer.Ordinal),
-                    _ => false,
-                }
-            );
-
         IEnumerable<ExpectationOutcome> checks = run
             .Expectations.Where(one =>
                 one.Claim.MeasuresStaleness
                 || (one.Claim.Limit is 1 && ScriptChecks.Includes(_plan.Cell, one.Claim))
             )
-            .Concat(run.Models.Where(IsRequired).Select(one => one.ToExpectation()));
+            .Concat(run.Models.Where(_plan.Cell.Requires).Select(one => one.ToExpectation()));
         return new(
             FaultMeasurement.Of(run, _plan.Cell, _plan.Schedule, fault),
             [

@@ -79,6 +79,10 @@ internal sealed class ThreadPoolPump : IDisposable
             RealTimerFired?.Invoke(item);
         }
 
+        (ExecutionContext? flow, SynchronizationContext? context) = (
+            ExecutionContext.Capture(),
+            SynchronizationContext.Current
+        );
         if (item is Task task)
         {
             _executeTask(task, Thread.CurrentThread);
@@ -86,6 +90,13 @@ internal sealed class ThreadPoolPump : IDisposable
         else
         {
             ((IThreadPoolWorkItem)item).Execute();
+        }
+
+        // As in the real pool, an item's AsyncLocal values must not reach the next item.
+        SynchronizationContext.SetSynchronizationContext(context);
+        if (flow is not null)
+        {
+            ExecutionContext.Restore(flow);
         }
 
         return true;

@@ -84,15 +84,16 @@ public abstract record NodeTarget : IValidatedOptions
     [Option("How many of the matching nodes are selected.")]
     public TargetMode Mode { get; init; } = TargetMode.All;
 
-    [Option("The number of nodes to select with mode: fixed.", Min = "1")]
-    public int Value { get; init; } = 1;
+    [Option("The number of nodes to select with mode: fixed.", Min = "1", Default = "1")]
+    public int? Value { get; init; }
 
     [Option(
         "The percentage of nodes to select with mode: fixed-percent or random-max-percent.",
         Min = "0%",
-        Max = "100%"
+        Max = "100%",
+        Default = "100%"
     )]
-    public Ratio Percent { get; init; } = Ratio.One;
+    public Ratio? Percent { get; init; }
 
     /// <summary>Whether the fault may be meant for other designs, and so gets no synonym for a standby.</summary>
     internal bool HasLiteralRoles { get; init; }
@@ -100,12 +101,12 @@ public abstract record NodeTarget : IValidatedOptions
     /// <inheritdoc/>
     public virtual IEnumerable<(string Key, string Message)> Validate()
     {
-        if (Value != 1 && Mode != TargetMode.Fixed)
+        if (Value is not null && Mode != TargetMode.Fixed)
         {
             yield return ("value", "'value' sets the number of nodes and requires mode: fixed");
         }
 
-        if (Percent != Ratio.One && Mode is not (TargetMode.FixedPercent or TargetMode.RandomMaxPercent))
+        if (Percent is not null && Mode is not (TargetMode.FixedPercent or TargetMode.RandomMaxPercent))
         {
             yield return (
                 "percent",
@@ -135,7 +136,7 @@ public abstract record NodeTarget : IValidatedOptions
         {
             TargetMode.All => matching.Count,
             TargetMode.One => Math.Min(1, matching.Count),
-            TargetMode.Fixed => Math.Min(Value, matching.Count),
+            TargetMode.Fixed => Math.Min(Value ?? 1, matching.Count),
             TargetMode.FixedPercent => PercentOf(matching.Count),
             TargetMode.RandomMaxPercent => random.NextBelow(PercentOf(matching.Count) + 1),
         };
@@ -198,5 +199,5 @@ public abstract record NodeTarget : IValidatedOptions
     private static bool Allows(IReadOnlyList<string> names, string name) =>
         names.Count == 0 || names.Contains(name, StringComparer.Ordinal);
 
-    internal int PercentOf(int count) => (int)((long)count * Percent.Millionths / 1_000_000);
+    internal int PercentOf(int count) => (int)((long)count * (Percent ?? Ratio.One).Millionths / 1_000_000);
 }

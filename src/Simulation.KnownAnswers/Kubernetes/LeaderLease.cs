@@ -2,7 +2,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Time;
 using Simulation.KnownAnswers.Measuring;
 using Simulation.Platform.Clusters;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.KnownAnswers.Kubernetes;
 

@@ -2,7 +2,7 @@ using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Quantities;
 using Simulation.KnownAnswers.Measuring;
 using Simulation.Platform.Clusters.Controllers;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.KnownAnswers.Kubernetes;
 

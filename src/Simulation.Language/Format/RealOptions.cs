@@ -83,9 +83,10 @@ public sealed record RealOptions : IValidatedOptions
 
     [Option(
         "The network of the nodes that simlab starts: loopback, or own (a Linux network namespace "
-            + "for each node, so that network faults also affect traffic between nodes)."
+            + "for each node, so that network faults also affect traffic between nodes).",
+        Default = "own if the nodes need it, simlab starts all of them, and the machine allows it"
     )]
-    public RealNetwork Network { get; init; } = RealNetwork.Loopback;
+    public RealNetwork? Network { get; init; }
 
     [Option("Your class that communicates with the system. Requires 'speaks: custom'.")]
     public RealAdapterOptions? Adapter { get; init; }
@@ -248,11 +249,6 @@ public sealed record RealOptions : IValidatedOptions
                 "promote-after",
                 "'promote-after' needs route: primary and at least two nodes with 'start'"
             );
-        }
-
-        if (Speaks == RealLanguage.Rabbitmq && started > 1 && Network != RealNetwork.Own)
-        {
-            yield return ("nodes", "each node of a RabbitMQ cluster needs its own address: add network: own");
         }
     }
 }

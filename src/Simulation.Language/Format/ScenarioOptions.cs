@@ -227,10 +227,11 @@ public sealed record CheckOptions
     public int? MaxVersions { get; init; }
 
     [Option(
-        "The effect of an unknown verdict: error makes the run's verdict unknown, and warn only "
-            + "reports it. Use warn when trying several models to find the strongest that holds."
+        "The effect of a violated or undecided model: error fails the run or makes it unknown, and warn only "
+            + "reports it. A model that an 'is not' expectation must violate is only reported.",
+        Default = "error, but warn for the model 'all'"
     )]
-    public Severity Severity { get; init; } = Severity.Error;
+    public Severity? Severity { get; init; }
 }
 
 /// <summary>An entry of <c>stop:</c>.</summary>

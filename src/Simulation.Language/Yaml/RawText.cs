@@ -52,7 +52,9 @@ internal static class RawText
         bool isFound = false;
         int lineNumber = 0;
         int scriptIndent = int.MaxValue;
-        if (!text.Contains('\t', StringComparison.Ordinal))
+
+        // Indentation has no meaning in JSON.
+        if (!text.Contains('\t', StringComparison.Ordinal) || text.AsSpan().TrimStart() is ['{', ..])
         {
             return false;
         }

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Clusters;
 

@@ -10,8 +10,8 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
 using Simulation.Platform.Clusters.Controllers;
 using Simulation.Platform.Clusters.Nodes;
-using Simulation.Platform.Clusters.Objects;
 using Simulation.Platform.Clusters.Serving;
+using Simulation.Platform.Reconcilers;
 using Simulation.Services;
 
 namespace Simulation.Platform.Clusters;

@@ -3,7 +3,7 @@ using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
 using Simulation.Platform.Clusters.Controllers;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 using Simulation.Services.Policies;
 
 namespace Simulation.Platform.Clusters;

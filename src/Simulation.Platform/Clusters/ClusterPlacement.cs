@@ -4,7 +4,7 @@ using Simulation.Components.Placement;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Topologies;
 using Simulation.Platform.Clusters.Controllers;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 using Simulation.Services;
 
 namespace Simulation.Platform.Clusters;

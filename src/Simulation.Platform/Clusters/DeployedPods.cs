@@ -3,7 +3,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Platform.Clusters.Nodes;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Clusters;
 

@@ -4,10 +4,10 @@ using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Platform.Clusters;
-using Simulation.Platform.Clusters.Objects;
 using Simulation.Platform.Clusters.Reconciling;
 using Simulation.Platform.Clusters.Serving;
 using Simulation.Platform.Monitoring;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Delivery;
 

@@ -1,8 +1,8 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
-using Simulation.Platform.Clusters.Objects;
 using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Delivery;
 

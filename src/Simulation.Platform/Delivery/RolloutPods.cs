@@ -1,7 +1,7 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
 using Simulation.Platform.Clusters.Controllers;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Delivery;
 

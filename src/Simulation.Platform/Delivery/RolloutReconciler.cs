@@ -2,8 +2,8 @@ using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
-using Simulation.Platform.Clusters.Objects;
 using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Delivery;
 

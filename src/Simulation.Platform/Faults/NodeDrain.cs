@@ -7,7 +7,7 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Time;
 using Simulation.Platform.Clusters;
 using Simulation.Platform.Clusters.Controllers;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Faults;
 

@@ -1,8 +1,8 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Platform.Clusters.Objects;
 using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Operators;
 

@@ -4,9 +4,9 @@ using Simulation.Components.Extensions;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Platform.Clusters.Objects;
 using Simulation.Platform.Clusters.Reconciling;
 using Simulation.Platform.Clusters.Serving;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Operators;
 

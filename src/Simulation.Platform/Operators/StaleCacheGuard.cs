@@ -3,8 +3,8 @@ using Simulation.Components.Clusters.Reconciling;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Platform.Clusters.Objects;
 using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Operators;
 

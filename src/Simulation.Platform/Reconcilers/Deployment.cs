@@ -1,5 +1,5 @@
 using Simulation.Kernel.Quantities;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Components.Clusters.Objects;
 

@@ -1,6 +1,6 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Time;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Components.Clusters.Reconciling;
 

@@ -1,7 +1,7 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Components.Clusters.Reconciling;
 

@@ -85,7 +85,7 @@ internal sealed class FaultScript
         (string leader, string follower) = isOfBackups ? ("primary", "backup") : ("leader", "replica");
         foreach ((string component, RealOptions options) in cell.Options.Real)
         {
-            if (options is { Route: RealRoute.Sentinel, Network: RealNetwork.Loopback })
+            if (options.Route == RealRoute.Sentinel && !NetworkChoice.IsUsedBy(cell, options))
             {
                 _sentinelComponents.Add(component);
             }
@@ -156,7 +156,8 @@ internal sealed class FaultScript
         var reach = new RealFaultReach(
             cell,
             [.. script._members.Select(one => one.Member.Node)],
-            [.. script.ControlledLinks(cell)]
+            [.. script.ControlledLinks(cell)],
+            [.. script.ServerLinks(cell)]
         );
         script.Outcomes = [.. script._faults.Select(fault => OutcomeOf(fault, reach.FindShortfall(fault)))];
         return script;
@@ -255,12 +256,22 @@ internal sealed class FaultScript
     private IEnumerable<(Node, Node)> ControlledLinks(ScenarioCell cell) =>
         from one in _members
         let hasOwnNetwork = cell.Options.Real.Any(real =>
-            real.Key == one.Component && real.Value.Network == RealNetwork.Own
+            real.Key == one.Component && NetworkChoice.IsUsedBy(cell, real.Value)
         )
         from peer in _clientsByPlace
             .Concat(PeersOf(one.Component, one.Member))
             .Select(entry => entry.Value)
             .Concat(hasOwnNetwork ? OtherMembers(one.Component, one.Member) : [])
+        select (one.Member.Node, peer.Node);
+
+    /// <summary>Returns the links between real servers. The user's own program may call any other system.</summary>
+    private IEnumerable<(Node, Node)> ServerLinks(ScenarioCell cell) =>
+        from system in cell.Options.Real
+        from other in cell.Options.Real
+        where system.Key == other.Key || system.Value.Speaks is RealLanguage.Http or RealLanguage.Custom
+        from one in _members.Where(member => member.Component == system.Key)
+        from peer in OtherMembers(other.Key, one.Member)
+        where peer.Node != one.Member.Node
         select (one.Member.Node, peer.Node);
 
     private IEnumerable<ProcessRef> OtherMembers(string component, ProcessRef system) =>

@@ -9,10 +9,12 @@ namespace Simulation.Real.Faults;
 /// <param name="cell">The scenario.</param>
 /// <param name="members">The nodes of real servers and consumers.</param>
 /// <param name="links">The links that pass through a proxy or through simlab's own network.</param>
+/// <param name="serverLinks">All links between real servers.</param>
 internal sealed class RealFaultReach(
     ScenarioCell cell,
     IReadOnlyList<Node> members,
-    IReadOnlyList<(Node One, Node Other)> links
+    IReadOnlyList<(Node One, Node Other)> links,
+    IReadOnlyList<(Node One, Node Other)> serverLinks
 )
 {
     /// <summary>Returns why a fault does not take place in the real run, or null if it does.</summary>
@@ -42,19 +44,21 @@ internal sealed class RealFaultReach(
                 : null;
         }
 
-        return fault
-            .Hits.Select(hit => hit.Paths)
-            .OfType<FaultedPaths>()
-            .Any(paths =>
-                links.Any(link =>
-                    paths.Includes(link.One, link.Other) || paths.Includes(link.Other, link.One)
-                )
-            )
-            ? null
-            : new(
-                "simlab controls none of the real links that it selected",
-                "use started nodes and 'network: own'"
+        FaultedPaths[] selected = [.. fault.Hits.Select(hit => hit.Paths).OfType<FaultedPaths>()];
+        bool IsSelected((Node One, Node Other) link) =>
+            selected.Any(paths =>
+                paths.Includes(link.One, link.Other) || paths.Includes(link.Other, link.One)
             );
+
+        const string Advice = "use started nodes and 'network: own'";
+        if (serverLinks.Except(links).FirstOrDefault(IsSelected) is ({ } one, { } other))
+        {
+            return new($"simlab does not control the real link between {one.Name} and {other.Name}", Advice);
+        }
+
+        return links.Any(IsSelected)
+            ? null
+            : new("simlab controls none of the real links that it selected", Advice);
     }
 
     private bool ChangesLoad(ScheduledFault fault) =>

@@ -53,6 +53,8 @@ internal static class RealFaults
     /// </summary>
     public static bool NeedsOwnProcess(FaultKind kind) => NodeFaults.Contains(kind);
 
+    public static bool ActsOnLinks(FaultKind kind) => NetworkFaults.Contains(kind);
+
     /// <summary>
     /// Returns whether a fault may pause a server that simlab starts. That must stop all child processes too, and only
     /// Linux lists them in <c>/proc</c>.

@@ -116,6 +116,12 @@ internal sealed class RealConsumer(
                 return Task.CompletedTask;
             };
             string queue = QueueDeclaration.QueueNamesFor(setting.Prefix).Own;
+
+            // RabbitMQ 4.3 cancels a quorum queue's consumer that times out, and leaves its channel open.
+            consumer.UnregisteredAsync += (_, _) =>
+                channel.IsOpen
+                    ? channel.BasicConsumeAsync(queue, autoAck: false, consumer, stopping)
+                    : Task.CompletedTask;
             await channel.BasicConsumeAsync(queue, autoAck: false, consumer, stopping);
             await foreach (Delivery one in deliveries.Reader.ReadAllAsync(stopping))
             {
@@ -124,7 +130,11 @@ internal sealed class RealConsumer(
         }
         finally
         {
-            await connection.AbortAsync(CloseTimeout);
+            // The client raises a shorter timeout of its own to 5 s.
+            await connection
+                .AbortAsync(CancellationToken.None)
+                .WaitAsync(CloseTimeout, CancellationToken.None)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             EndUnsettled([.. all], stopping.IsCancellationRequested ? "killed" : "connection lost");
         }
     }

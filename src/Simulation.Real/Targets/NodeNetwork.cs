@@ -27,7 +27,7 @@ internal sealed record NodeNetwork(IPAddress Address, IReadOnlyList<string> Ente
     /// </summary>
     public static async Task<NodeNetwork> Create(string node, Guard guard)
     {
-        if (!OwnNetwork.IsEntered)
+        if (!NetworkChoice.IsEntered)
         {
             throw new RealSystemException(OptionKey, "simlab could not enter its own network namespace");
         }

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
-using Simulation.Language.Format;
 using Simulation.Real.Adapters;
+using Simulation.Real.Faults;
 using Simulation.Scenarios.Loading;
 
 namespace Simulation.Real.Targets;
@@ -13,19 +13,10 @@ namespace Simulation.Real.Targets;
 /// </summary>
 internal static class OwnNetwork
 {
-    /// <summary>
-    /// The environment variable that marks the move. It holds the PID, so that child processes ignore it.
-    /// </summary>
-    private const string MarkerVariable = "SIMLAB_OWN_NETWORK";
-
     private static readonly Lazy<RealSystemException?> ProbeResult = new(Probe);
 
-    /// <summary>Whether this process is in its own namespace. Interfaces are changed only if it is.</summary>
-    internal static bool IsEntered =>
-        Environment.GetEnvironmentVariable(MarkerVariable) == $"{Environment.ProcessId}";
-
     /// <summary>The reason why network namespaces are unavailable, or null if they are available.</summary>
-    internal static RealSystemException? Unavailability => IsEntered ? null : ProbeResult.Value;
+    internal static RealSystemException? Unavailability => NetworkChoice.IsEntered ? null : ProbeResult.Value;
 
     /// <summary>The full path of <c>ip</c>, which is not in every user's PATH.</summary>
     internal static string IpToolPath => ServerProgram.FindOnPath("ip", "/usr/sbin", "/sbin") ?? "ip";
@@ -40,18 +31,18 @@ internal static class OwnNetwork
             : ["unshare", "--net", "--map-current-user", "--keep-caps"];
 
     /// <summary>
-    /// Re-executes this process in a new namespace, with the same PID and arguments, if a scenario sets
-    /// <c>network: own</c>. Returns if that is unnecessary or impossible. Validation then reports the reason.
+    /// Re-executes this process in a new namespace, with the same PID and arguments, if a scenario needs
+    /// one. Returns if that is unnecessary or impossible. Validation then reports the reason.
     /// </summary>
     /// <param name="cells">The scenarios that are about to run.</param>
     /// <param name="input">The standard input that was already read and must be replayed, or null.</param>
-    public static void EnterFor(IEnumerable<ScenarioCell> cells, string? input) =>
-        EnterIf(cells.Any(IsRequested), input);
+    public static void EnterFor(IReadOnlyList<ScenarioCell> cells, string? input) =>
+        EnterIf(NetworkChoice.IsNeededFor(cells), input);
 
     /// <summary>Like <see cref="EnterFor"/>, for a caller that knows whether it needs the namespace.</summary>
     internal static void EnterIf(bool isNeeded, string? input)
     {
-        if (IsEntered)
+        if (NetworkChoice.IsEntered)
         {
             // A failure is reported later, when the nodes are connected.
             _ = RunAndGetError([IpToolPath, "link", "set", "lo", "up"]);
@@ -70,7 +61,7 @@ internal static class OwnNetwork
                 "env",
                 [
                     "env",
-                    $"{MarkerVariable}={Environment.ProcessId}",
+                    $"{NetworkChoice.MarkerVariable}={Environment.ProcessId}",
                     .. UnshareCommand,
                     Environment.ProcessPath!,
                     .. arguments,
@@ -79,10 +70,6 @@ internal static class OwnNetwork
             );
         }
     }
-
-    /// <summary>Returns whether a scenario sets <c>network: own</c>.</summary>
-    internal static bool IsRequested(ScenarioCell cell) =>
-        cell.Options.Real.Any(system => system.Value.Network == RealNetwork.Own);
 
     private static RealSystemException? Probe()
     {

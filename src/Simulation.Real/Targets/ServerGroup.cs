@@ -20,7 +20,7 @@ internal static class ServerGroup
     )
     {
         var program = ServerProgram.Of(entry.Value.Speaks);
-        NodeAddresses[] members = await Connect(entry.Value, guard);
+        NodeAddresses[] members = await Connect(entry.Value, run, guard);
         string secret = RandomNumberGenerator.GetHexString(32);
         async Task<StartedServer?> StartOne(NodeAddresses own, IReadOnlyList<string> arguments)
         {
@@ -74,14 +74,14 @@ internal static class ServerGroup
     /// <summary>
     /// Assigns each node its ports, and the namespace or proxy through which its peers reach it.
     /// </summary>
-    private static async Task<NodeAddresses[]> Connect(RealOptions options, Guard guard)
+    private static async Task<NodeAddresses[]> Connect(RealOptions options, RunContext run, Guard guard)
     {
         string[] nodes = [.. options.Nodes.Select(node => node.Key)];
         List<NodeAddresses> members = [];
         foreach (string node in nodes)
         {
             var ports = new NodeAddresses(node, FreePort.Find(), FreePort.Find());
-            if (options.Network == RealNetwork.Own)
+            if (NetworkChoice.IsUsedBy(run.Cell, options))
             {
                 ports = ports with { Network = await NodeNetwork.Create(node, guard) };
             }

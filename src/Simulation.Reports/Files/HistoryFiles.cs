@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Simulation.Histories;
 using Simulation.Histories.Writing;
+using Simulation.Results.Problems;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
@@ -85,13 +86,19 @@ internal static class HistoryFiles
 
     /// <summary>
     /// Writes the history of each workload into a folder. A workload's file also has the operations of the workloads
-    /// that share its data, so equal histories are hard links to one file.
+    /// that share its data, so equal histories are formatted once and copied.
     /// </summary>
     /// <param name="folder">The run's staging folder.</param>
     /// <param name="leanBytesMax">For a lean result, the size past which compressed histories are omitted.</param>
+    /// <param name="copyBytesMax">The size past which the copies of an equal history are omitted.</param>
     /// <returns>The SHA-256 hash of each uncompressed history by file name, including the omitted ones.</returns>
     /// <exception cref="IOException">The files cannot be written, or would not fit on the disk.</exception>
-    public static Dictionary<string, string> Write(string folder, RunResult run, long? leanBytesMax)
+    public static Dictionary<string, string> Write(
+        string folder,
+        RunResult run,
+        long? leanBytesMax,
+        long copyBytesMax = LeanBytesMax
+    )
     {
         bool isSmall =
             run.Workloads.Sum(workload => (long)workload.History.Operations.Count)
@@ -104,11 +111,12 @@ internal static class HistoryFiles
         {
             string name = NameOf(run, workload);
             string path = Path.Combine(folder, bytesLeft is null ? name : CompressedName(name));
+
+            // An attempt on a full disk may have left a part of the file.
+            File.Delete(path);
             (object, string?) content = (workload.Told.Operations, workload.Told.WhyUncheckable);
             if (!hashByContent.TryGetValue(content, out string? hash))
             {
-                // An earlier attempt may have left a link, through which a write would change other files.
-                File.Delete(path);
                 (hash, long? bytes) = bytesLeft is { } limit
                     ? WriteCompressed(workload.Told, path, limit)
                     : WriteUncompressed(workload.Told, path);
@@ -120,9 +128,14 @@ internal static class HistoryFiles
             }
 
             hashes[name] = hash;
-            if (pathByHash.TryGetValue(hash, out string? first) && first != path)
+            if (
+                pathByHash.TryGetValue(hash, out string? first)
+                && first != path
+                && !File.Exists(path)
+                && (copyBytesMax -= new FileInfo(first).Length) >= 0
+            )
             {
-                NativeFiles.LinkOrCopy(first, path);
+                File.Copy(first, path);
             }
         }
 
@@ -173,10 +186,28 @@ internal static class HistoryFiles
             )
         )
         {
-            HistoryJsonl.Write(history, text);
+            HistoryJsonl.Write(history, Redaction.HasSecrets ? new ReferencingWriter(text) : text);
         }
 
         return Convert.ToHexStringLower(hash.GetHashAndReset());
+    }
+
+    /// <summary>Replaces the secrets of each line.</summary>
+    private sealed class ReferencingWriter(TextWriter target) : TextWriter
+    {
+        private readonly StringBuilder _line = new();
+
+        public override Encoding Encoding => target.Encoding;
+
+        public override void Write(char value)
+        {
+            _line.Append(value);
+            if (value == '\n')
+            {
+                target.Write(Redaction.WithReferences(_line.ToString()));
+                _line.Clear();
+            }
+        }
     }
 
     /// <summary>Hashes all bytes, and passes each block to the stream that a function returns.</summary>

@@ -40,29 +40,6 @@ internal static class NativeFiles
         throw new IOException($"{path} has too many levels of symbolic links");
     }
 
-    /// <summary>Gives a file a second name with a hard link, or copies it if the file system has none.</summary>
-    public static void LinkOrCopy(string existing, string path)
-    {
-        // If the file system ignores case, both paths may name the same file, so the link is made first.
-        string link = Path.Combine(Path.GetDirectoryName(path)!, $".simlab-{Path.GetRandomFileName()}");
-        try
-        {
-            bool isLinked = OperatingSystem.IsWindows()
-                ? CreateHardLink(link, existing, 0) != 0
-                : Link(ToNative(existing), ToNative(link)) == 0;
-            if (!isLinked)
-            {
-                File.Copy(existing, link);
-            }
-
-            File.Move(link, path, overwrite: true);
-        }
-        finally
-        {
-            File.Delete(link);
-        }
-    }
-
     /// <summary>Copies a file's Unix permissions, and on Linux its owner. Returns false if that is refused.</summary>
     public static bool TryCopyAccess(string source, string target)
     {
@@ -125,12 +102,4 @@ internal static class NativeFiles
     [DllImport("libc", EntryPoint = "chown")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int ChangeOwner(byte[] path, uint user, uint group);
-
-    [DllImport("libc", EntryPoint = "link")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int Link(byte[] existing, byte[] path);
-
-    [DllImport("kernel32", EntryPoint = "CreateHardLinkW", CharSet = CharSet.Unicode)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
-    private static extern int CreateHardLink(string path, string existing, nint security);
 }

@@ -192,6 +192,7 @@ internal static class RunJson
             .With("judgement", Word(model.Judgement))
             .With("model", model.Model)
             .With("operations", ToJsonList(model.Operations, OperationJson))
+            .With("severity", model.IsWarning ? "warn" : "error")
             .With("workload", model.Workload);
 
     private static JsonMap CostJson(CostOutcome cost)

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Collections.Immutable;
+using System.Text.RegularExpressions;
 using Simulation.Results.Secrecy;
 
 namespace Simulation.Results.Problems;
@@ -50,9 +51,14 @@ internal static class Redaction
     /// <param name="number">A number that distinguishes the masks of a matrix key's values, or 0 for none.</param>
     public static void Register(string label, string value, bool isAlsoName = false, int number = 0)
     {
-        foreach (string form in FormsOf(value.Trim()).Where(one => one.Length > 0))
+        value = value.Trim();
+        SecretReferences.Name(label, value);
+        foreach (string form in FormsOf(value).Where(one => one.Length > 0))
         {
-            Entry entry = new(form, label, NeedsLabel: isAlsoName || !IsDistinctive(label, form), number);
+            Entry entry = new(form, label, NeedsLabel: isAlsoName || !IsDistinctive(label, form), number)
+            {
+                Secret = QuotedFormsOf(value).Contains(form) ? value : null,
+            };
             ImmutableInterlocked.Update(ref _entries, all => all.SetItem(entry.ToString(), entry));
         }
     }
@@ -98,9 +104,37 @@ internal static class Redaction
     /// <summary>Returns whether the text contains a registered secret.</summary>
     public static bool IsSensitive(string text) => HasSecrets && Find(text).Count > 0;
 
-    /// <summary>Returns the note for a file that cannot be masked.</summary>
-    public static string NoteOn(string file) =>
-        $"{file} contains secrets, because repeating a run needs them. Do not share it.";
+    /// <summary>
+    /// Returns a text that is stored or downloaded, with <see cref="SecretReferences"/> in place of the secrets.
+    /// </summary>
+    public static string WithReferences(string text)
+    {
+        if (!HasSecrets)
+        {
+            return text;
+        }
+
+        // A block of YAML indents each line of a key.
+        foreach (
+            Entry block in _entries.Values.Where(one => one.Text == one.Secret && one.Text.Contains('\n'))
+        )
+        {
+            string lines = string.Join(
+                @"\s+",
+                block.Text.Split('\n', StringSplitOptions.TrimEntries).Select(Regex.Escape)
+            );
+            text = Regex.Replace(text, lines, _ => SecretReferences.To(block.Text));
+        }
+
+        return Secrets.Replace(text, Find(text), found => CommonWords.Contains(found, StringComparer.Ordinal)
+                ? found
+            : CurrentIndex
+                .ByPrefix[PrefixOf(found)]
+                .FirstOrDefault(one => one.Text == found && one.Secret is not null)
+                is { } entry
+                ? SecretReferences.To(entry.Secret!)
+            : Stars);
+    }
 
     private static bool IsDistinctive(string label, string value) =>
         value.Length >= 14
@@ -112,8 +146,8 @@ internal static class Redaction
             && !CommonWords.Contains(value, StringComparer.OrdinalIgnoreCase)
         );
 
-    /// <summary>Returns a secret as it appears in quoted YAML or JSON, in a URL, or line by line.</summary>
-    private static IEnumerable<string> FormsOf(string value) =>
+    /// <summary>Returns a secret as it appears in plain or quoted YAML or JSON.</summary>
+    private static string[] QuotedFormsOf(string value) =>
         [
             value,
             value
@@ -121,6 +155,12 @@ internal static class Redaction
                 .Replace("\"", "\\\"", StringComparison.Ordinal)
                 .Replace("\n", "\\n", StringComparison.Ordinal),
             value.Replace("'", "''", StringComparison.Ordinal),
+        ];
+
+    /// <summary>Returns a secret as it appears in quotes, in a URL, or line by line.</summary>
+    private static IEnumerable<string> FormsOf(string value) =>
+        [
+            .. QuotedFormsOf(value),
             value.Trim('{', '}'),
             Uri.EscapeDataString(value),
             Uri.UnescapeDataString(value),
@@ -192,6 +232,9 @@ internal static class Redaction
     /// <summary>A secret, which is masked either everywhere or only after its label.</summary>
     private sealed record Entry(string Text, string Label, bool NeedsLabel, int Number)
     {
+        /// <summary>The secret that a parser reads from the text, or null if the text is only derived from one.</summary>
+        public string? Secret { get; init; }
+
         /// <summary>Returns the length of the secret at an index, or 0 if it is not there.</summary>
         public int LengthAt(string text, int start)
         {

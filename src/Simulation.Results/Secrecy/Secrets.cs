@@ -142,6 +142,7 @@ internal static partial class Secrets
     /// <summary>Matches switches, quantities, references, and what import writes for simulated servers.</summary>
     [GeneratedRegex(
         @"^(|true|false|on|off|yes|no|none|null|~|\d{1,3}|[\d.]+(ms|us|[smhd%]|/s|[kmg]i?b)"
+            + @"|((bearer|basic) )?\$\(SECRET_\w+\)"
             + @"|((bearer|basic) |[\w-]+=)?\{[\w.-]+\}|http://[\w-]+-1:.*|guest|((bearer|basic) )?"
             + Placeholder
             + ")$",

@@ -86,7 +86,6 @@ internal static class RunVerdicts
                 Judgement = check.Judgement,
                 Because = check.Because,
                 LacksEvidence = check.LacksEvidence,
-                IsWarning = model.IsWarning || !cell.Requires(model),
             }
             : model;
 

@@ -6,6 +6,7 @@ using Simulation.Language.Problems;
 using Simulation.Language.Products;
 using Simulation.Language.Swarms;
 using Simulation.Language.Yaml;
+using Simulation.Results.Problems;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Loader;
 
@@ -102,7 +103,7 @@ public sealed class ScenarioLoader
         _designs = Designs.Read(map, includes, _problems);
         _designs?.RemovesBlankBlocks = _removesBlankBlocks;
         map = _designs?.AddToMatrix(map) ?? map.Without(Designs.Key);
-        return new OverrideFiles(_options, _problems).WithRealBlock(map);
+        return ReferencedSecrets.Resolve(new OverrideFiles(_options, _problems).WithRealBlock(map));
     }
 
     private LoadResult Load(string file, string text)
@@ -120,7 +121,12 @@ public sealed class ScenarioLoader
             .. _designs is null ? [] : (Parameter[])[_designs.Parameter],
         ];
         (string[] sets, Change[] changes) = Change.Separate(
-            [.. new OverrideFiles(_options, _problems).ReadParameters(), .. _options.Sets],
+            [
+                .. new OverrideFiles(_options, _problems)
+                    .ReadParameters()
+                    .Concat(_options.Sets)
+                    .Select(SecretReferences.Resolve),
+            ],
             declared,
             _problems
         );
@@ -228,7 +234,7 @@ public sealed class ScenarioLoader
         return
             _designs.Apply(map, parameters, cell, _context.Kinds) is var (design, values)
             && new Totals(_problems).CheckBlocks(design)
-            ? Bind(design, values, cell)
+            ? Bind(ReferencedSecrets.Resolve(design), values, cell)
             : null;
     }
 
@@ -248,6 +254,13 @@ public sealed class ScenarioLoader
             map.Without("params").Without("matrix").Without(ScriptReader.Key)
         );
 
+        ReferencedSecrets.ReportUnset(
+            [
+                _options.IsBesideReal ? written : written.Without(OverrideFiles.RealKey),
+                .. script is null ? [] : resolved.Select(one => one.Value).Append(map[ScriptReader.Key]!),
+            ],
+            _problems
+        );
         written = RemovedKeys.Drop(written, _options.IsStored, _problems);
 
         // A design, a change or a parameter may have added faults.

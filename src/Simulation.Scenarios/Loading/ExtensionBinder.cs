@@ -46,7 +46,11 @@ internal sealed class ExtensionBinder(LoadOptions options, ProblemList problems)
 
     /// <summary>The gate through which the scenario loads all user code, including extensions.</summary>
     internal UserCodeGate Gate { get; } =
-        new(options.UserCodeRefusal, options.ExtensionHashes) { OnLoaded = options.OnUserCodeLoaded };
+        new(options.UserCodeRefusal, options.ExtensionHashes)
+        {
+            OnLoaded = options.OnUserCodeLoaded,
+            IsReceived = options.IsReceived,
+        };
 
     /// <summary>The kinds that the scenario can use, including those from extensions.</summary>
     public KindCatalog Kinds { get; private set; } = options.Kinds;

@@ -5,6 +5,7 @@ using Simulation.Language.Matrix;
 using Simulation.Language.Options;
 using Simulation.Language.Problems;
 using Simulation.Language.Yaml;
+using Simulation.Results.Problems;
 using Simulation.Scripts;
 
 namespace Simulation.Scenarios.Loading;
@@ -101,7 +102,8 @@ internal sealed class ScriptReader(
             );
         }
 
-        text = Normalize(text);
+        text = Normalize(SecretReferences.Resolve(text));
+        ReferencedSecrets.ReportUnset([name with { Text = text }], _problems);
         return RawText.ReportInvalidCharacter(path, text, _problems)
             ? null
             : Compile(name, new ScriptText(path, text), site => new SourceSpan(

@@ -3,7 +3,6 @@ using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
 using Simulation.Language.Format;
-using Simulation.Measurement.Expressions;
 using Simulation.Measurement.Facts;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Evidence;
@@ -37,21 +36,12 @@ internal static class ModelChecker
                 asked
                     .Where(request => request.Workload == record.History.Name)
                     .SelectMany(request =>
-                        ModelsOf(request, record).Select(model => (model, request.Options, request.IsWarning))
+                        ModelsOf(request, record).Select(model => (model, request.Options))
                     )
                     .DistinctBy(pair => pair.model)
-                    .GroupBy(pair => (pair.Options, pair.IsWarning), pair => pair.model)
-                    .SelectMany(group =>
-                        Check(record, [.. group], group.Key.Options with { Notes = notes })
-                            .Select(outcome =>
-                                outcome with
-                                {
-                                    IsWarning =
-                                        group.Key.IsWarning
-                                        || (outcome.LacksEvidence && !cell.Requires(outcome)),
-                                }
-                            )
-                    )
+                    .GroupBy(pair => pair.Options, pair => pair.model)
+                    .SelectMany(group => Check(record, [.. group], group.Key with { Notes = notes }))
+                    .Select(outcome => outcome with { IsWarning = !cell.Requires(outcome) })
             ),
         ];
     }
@@ -144,23 +134,12 @@ internal static class ModelChecker
     private static List<CheckRequest> RequestedChecks(ScenarioCell cell) =>
         [
             .. cell.Options.Check.SelectMany(check =>
-                check.Models.Select(model => new CheckRequest(
-                    check.History,
-                    model,
-                    OptionsOf(check),
-                    check.Severity == Severity.Warn
-                ))
+                check.Models.Select(model => new CheckRequest(check.History, model, OptionsOf(check)))
             ),
             .. cell.Expectations.SelectMany(expectation =>
                 expectation
                     .Expectation.NamedModels()
-                    .Select(claim => new CheckRequest(
-                        claim.Workload,
-                        claim.Model,
-                        OptionsOf(null),
-                        // The violation is expected here, so it must not fail the run.
-                        IsWarning: expectation.Expectation is Expectation.IsNotModel
-                    ))
+                    .Select(claim => new CheckRequest(claim.Workload, claim.Model, OptionsOf(null)))
             ),
         ];
 
@@ -309,5 +288,5 @@ internal static class ModelChecker
             ),
         };
 
-    private sealed record CheckRequest(string Workload, string Model, JudgeOptions Options, bool IsWarning);
+    private sealed record CheckRequest(string Workload, string Model, JudgeOptions Options);
 }

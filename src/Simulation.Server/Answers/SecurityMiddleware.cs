@@ -5,10 +5,10 @@ using Simulation.Server.Lab;
 namespace Simulation.Server.Answers;
 
 /// <summary>
-/// Middleware that checks the host, origin and method of every request, and sets the security headers of
+/// Middleware that checks the host, user, origin and method of every request, and sets the security headers of
 /// every response.
 /// </summary>
-internal sealed class SecurityMiddleware(ServerOptions options)
+internal sealed class SecurityMiddleware(ServerOptions options, OwnerCheck owner)
 {
     /// <summary>The path of the scenario editor. POST is allowed only below it.</summary>
     public const string WorkbenchRoot = "/new";
@@ -61,6 +61,10 @@ internal sealed class SecurityMiddleware(ServerOptions options)
                 )
                 .ConfigureAwait(false);
         }
+        else if (!context.Request.Path.StartsWithSegments("/assets") && !owner.Admits(context))
+        {
+            await RefuseStrangerAsync(context).ConfigureAwait(false);
+        }
         else if (IsForWorkbench(context.Request))
         {
             await PassSameOriginJsonAsync(context, next).ConfigureAwait(false);
@@ -86,6 +90,14 @@ internal sealed class SecurityMiddleware(ServerOptions options)
             await PassAsync(context, next).ConfigureAwait(false);
         }
     }
+
+    private static Task RefuseStrangerAsync(HttpContext context) =>
+        ErrorPage.WriteAsync(
+            context,
+            StatusCodes.Status403Forbidden,
+            "Token needed",
+            "Open the address that 'simlab serve' printed in its terminal. It ends with '?token='."
+        );
 
     private static Task RefuseCrossSiteAsync(HttpContext context) =>
         ErrorPage.WriteAsync(

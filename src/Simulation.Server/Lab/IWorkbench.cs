@@ -43,7 +43,7 @@ internal interface IWorkbench
 /// <param name="Problems">Why there is no playback, or else warnings about the added faults.</param>
 internal sealed record Rerun(string? Playback, string Resolved, IReadOnlyList<string> Problems)
 {
-    /// <summary>The scenario as its author would write it, with its secrets, or null if it is unknown.</summary>
+    /// <summary>The scenario as its author would write it, or null if it is unknown.</summary>
     public string? Scenario { get; init; }
 
     /// <summary>The settings that the page offers, as JSON, or null if the run cannot be changed.</summary>

@@ -2,7 +2,6 @@ using Simulation.Components.Products;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
-using Simulation.Stores.Faults;
 using Simulation.Stores.PrimaryBackup;
 using static Simulation.Components.Products.GapCondition;
 
@@ -64,7 +63,7 @@ internal static class VisibilityGaps
             "Start the repair after the outage",
             run =>
                 run.Faults.Any(fault =>
-                    fault.Kind == Repair.Kind
+                    fault.Kind.Name == "repair"
                     && run.Outages.Any(one => one.Start <= fault.Start && !(one.End <= fault.Start))
                 )
         );

@@ -40,7 +40,7 @@ internal sealed class MillisecondTrials : ITrialRunner
     public static async Task<CampaignNode> NodeAsync(string file)
     {
         CampaignNode node = await CampaignNode
-            .CoordinateAsync(CampaignStore.Open(file), NodeAddress.Loopback, [], TimeSpan.FromSeconds(30))
+            .CoordinateAsync(CampaignStore.Open(file), entrance: null, [], TimeSpan.FromSeconds(30))
             .ConfigureAwait(false);
         node.AddSlot(_ => new MillisecondTrials());
         return node;

@@ -6,8 +6,8 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Topologies;
 using Simulation.Platform.Clusters;
 using Simulation.Platform.Clusters.Nodes;
-using Simulation.Platform.Clusters.Objects;
 using Simulation.Platform.Delivery;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Tests.Clusters;
 

@@ -10,10 +10,10 @@ public sealed partial class FileWriterTests
     private static readonly string[] Allowed =
     [
         // The atomic writer.
-        "Simulation.Reports/Files/NativeFiles.cs",
         "Simulation.Reports/Files/PendingFile.cs",
         // These write into a staging folder, or publish its files by renaming them.
         "Simulation.Cli/Stored/ResultFiller.cs",
+        "Simulation.Cli/Sweeps/ClusterSecret.cs",
         "Simulation.Experiments/Runs/LimitedEventLog.cs",
         "Simulation.Reports/Files/HistoryFiles.cs",
         "Simulation.Reports/Files/LatestLink.cs",

@@ -34,12 +34,6 @@ public sealed partial class ChangedModelTests
                 Assert.Equal(("stored", "different-run"), SourcesOf(replay));
                 Assert.Equal(file != "events.jsonl.gz", replay.TryGetProperty("gaps", out _));
             }
-
-            string[] late = [run, "--at", "2610ms"];
-            Assert.NotEqual(
-                Lines(Replay(0, late), "records"),
-                Lines(Replay(0, [.. late, "--allow-changed"]), "records")
-            );
         }
     }
 

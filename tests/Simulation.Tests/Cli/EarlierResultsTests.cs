@@ -1,3 +1,4 @@
+using Simulation.Real.Targets;
 using Simulation.Tests.Guards;
 
 namespace Simulation.Tests.Cli;
@@ -98,6 +99,8 @@ public sealed class EarlierResultsTests : IDisposable
             "--time-limit",
             "0s",
             "--only-coordinate",
+            "--listen",
+            $"127.0.0.1:{FreePort.Find()}",
         ]);
 
         string[] after = _folder.Snapshot("test");

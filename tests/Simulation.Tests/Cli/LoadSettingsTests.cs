@@ -32,6 +32,7 @@ public sealed class LoadSettingsTests
         "Kinds",
         "OnUserCodeLoaded",
         "IsScriptTrusted",
+        "IsReceived",
     ];
 
     [Fact]
@@ -81,7 +82,8 @@ public sealed class LoadSettingsTests
         SweepBrief stored = StoreSweep(SourceWith(Settable(typeof(ScenarioSource))));
 
         Assert.DoesNotContain(Settable(typeof(SweepBrief)), one =>
-            Json(one.GetValue(stored)) is "null" or "0" or "false" or "[]" or "{}"
+            one.Name != nameof(SweepBrief.SecretsHash)
+            && Json(one.GetValue(stored)) is "null" or "0" or "false" or "[]" or "{}"
         );
     }
 

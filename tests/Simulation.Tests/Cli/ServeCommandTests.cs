@@ -42,7 +42,7 @@ public sealed class ServeCommandTests : IDisposable
         string warning = (await simlab.StandardError.ReadLineAsync(Cancel))!;
         simlab.Kill();
 
-        Assert.Contains("without a password or encryption", warning, StringComparison.Ordinal);
+        Assert.Contains("not encrypted", warning, StringComparison.Ordinal);
     }
 
     [SlowFact]

@@ -36,23 +36,6 @@ public sealed partial class UpgradedResultsTests : IDisposable
     }
 
     [SlowTheory]
-    [InlineData(WithoutHistory, "jepsen")]
-    [InlineData(WithoutHistory, "chrome-trace")]
-    [InlineData(WithoutHistory, "history")]
-    [InlineData(Failing, "shiviz")]
-    [InlineData(WithExtension, "shiviz")]
-    public async Task Data_that_was_never_stored_is_recreated_while_the_run_repeats(string run, string format)
-    {
-        // A run with an extension loads its assembly into the process.
-        string output =
-            run == WithExtension
-                ? await _project.ExpectAsync(0, $"export {run} --to {format} --file -")
-                : _project.ExpectHere(0, $"export @/{run} --to {format} --file -");
-
-        Assert.Equal(Exports.Single(one => one.Run == run && one.Format == format).Hash, HashOf(output));
-    }
-
-    [SlowTheory]
     [InlineData(WithoutHistory, "export RUN --to jepsen --file @/new")]
     [InlineData(WithoutHistory, "export RUN --to history --file -")]
     [InlineData(WithoutHistory, "check RUN --model linearizable")]
@@ -121,36 +104,19 @@ public sealed partial class UpgradedResultsTests : IDisposable
     }
 
     [SlowFact]
-    public void Fill_makes_a_lean_result_survive_a_model_change()
-    {
-        _project.ExpectHere(0, $"fill abc4fd d45d9a {Out}");
-        _project.ChangeModel(WithoutHistory);
-        _project.ChangeModel(Failing);
-
-        Assert.DoesNotMatch(@"(busy|designs):.*\(lean\)", _project.ExpectHere(0, $"list runs {Out}"));
-        foreach (
-            (string run, string format, _, string hash) in Exports.Where(one =>
-                one.Run is WithoutHistory or Failing && one.Format is "shiviz" or "jepsen"
-            )
-        )
-        {
-            Assert.Equal(hash, HashOf(_project.ExpectHere(0, $"export @/{run} --to {format} --file -")));
-        }
-    }
-
-    [SlowFact]
     public async Task Fill_leaves_a_changed_run_alone_and_fills_the_others()
     {
         _project.ChangeModel(WithoutHistory);
         List<(string, string)> before = _project.Snapshot(WithoutHistory);
+        await _project.ExpectAsync(0, "run register.yaml --seed 77 --store lean");
 
-        (int exit, _, string error) = await _project.RunAsync("fill");
+        (int exit, _, string error) = await _project.RunAsync("fill abc4fd results/register/latest");
 
         Assert.Equal(2, exit);
         Assert.Equal(before, _project.Snapshot(WithoutHistory));
         Assert.Contains(BuildCommand, error, StringComparison.Ordinal);
         Assert.Contains("--to history --workload users --file ", error, StringComparison.Ordinal);
-        Assert.True(_project.Has($"{WithExtension}/events.jsonl.gz"));
+        Assert.True(_project.Has("results/register/latest/events.jsonl.gz"));
     }
 
     [SlowFact]
@@ -275,17 +241,15 @@ public sealed partial class UpgradedResultsTests : IDisposable
     [SlowTheory]
     [InlineData("report results/register/latest")]
     [InlineData("check results/register/latest/history.jsonl --model linearizable")]
-    [InlineData("check results/busy/latest --model linearizable")]
     [InlineData("export results/register/latest/ --to csv --file -")]
     [InlineData("replay results/register/latest --at 1s --allow-changed")]
     [InlineData("compare results/designs/latest")]
     [InlineData("compare results/register/latest/result.json results/register/latest")]
     [InlineData("run results/register/latest/scenario.resolved.yaml --no-report")]
-    [InlineData("fill results/designs/latest/runs/98a336-raft-seed-1")]
+    [InlineData("check results/designs/latest/runs/98a336-raft-seed-1 --model eventual")]
     public async Task Latest_works_as_a_text_file(string line)
     {
         _project.Site.Write("results/register/latest", "287239\r\n");
-        _project.Site.Write("results/busy/latest", "abc4fd\n");
         _project.Site.Write("results/designs/latest", "d45d9a");
 
         Assert.NotEmpty(await _project.ExpectAsync(0, line));

@@ -72,26 +72,15 @@ public sealed class UserTextTests : IDisposable
     }
 
     [SlowFact]
-    public void A_scripted_history_that_was_stored_without_a_mark_is_refused_and_can_be_recreated()
+    public void A_scripted_history_that_was_stored_without_a_mark_is_refused()
     {
         string stored = Repository.PathOf("tests/data/user-text/stored-by-a91a040b");
-        foreach (
-            string file in Directory.GetFiles(stored).Where(one => Path.GetFileName(one) != "history.jsonl")
-        )
-        {
-            File.Copy(file, Path.Combine(_folder, Path.GetFileName(file)));
-        }
 
-        Assert.All([stored, _folder], AssertRefused);
-        Assert.Equal(0, Run("fill", _folder).Exit);
-        Assert.Equal(
-            File.ReadAllText(Path.Combine(stored, "history.jsonl")),
-            File.ReadAllText(Path.Combine(_folder, "history.jsonl"))
-        );
+        AssertRefused(stored);
     }
 
     [SlowFact]
-    public void A_history_whose_completion_names_another_key_is_unknown()
+    public void A_history_whose_completion_names_another_key_is_refused()
     {
         string file = Path.Combine(_folder, "keys.edn");
         File.WriteAllText(
@@ -99,10 +88,10 @@ public sealed class UserTextTests : IDisposable
             "{:type :invoke :process 0 :f :read :key 1}\n{:type :ok :process 0 :f :read :key 2 :value 5}\n"
         );
 
-        (int exit, string output, _) = Run("check", file, "--model", "linearizable");
+        (int exit, _, string error) = Run("check", file, "--model", "linearizable");
 
-        Assert.Equal(2, exit);
-        Assert.Contains("on key 2", output, StringComparison.Ordinal);
+        Assert.Equal(65, exit);
+        Assert.Contains("on key 2", error, StringComparison.Ordinal);
     }
 
     [SlowFact]

@@ -10,7 +10,7 @@ namespace Simulation.Tests.Documentation;
 /// <summary>Checks that links in the documentation resolve and that its commands parse.</summary>
 public sealed class PageTests : IDisposable
 {
-    private const string Secret = "lab.secret";
+    private const string Secret = "cluster.secret";
 
     /// <summary>Files that readers supply themselves, such as histories and CI baselines.</summary>
     private static readonly string[] UserSuppliedFiles =

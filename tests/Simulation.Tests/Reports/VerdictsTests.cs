@@ -57,12 +57,9 @@ public sealed class VerdictsTests
     }
 
     [Theory]
-    [InlineData(true, ExitCode.Held)]
-    [InlineData(false, ExitCode.Failed)]
-    public void A_violated_model_fails_the_run_only_if_there_are_no_expectations(
-        bool expects,
-        ExitCode expected
-    )
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_violated_model_fails_the_run_with_or_without_expectations(bool expects)
     {
         RunResult run = (expects ? Run(Claim) : Run()) with
         {
@@ -74,7 +71,7 @@ public sealed class VerdictsTests
 
         ExitCode exit = Verdicts.Exit([run]);
 
-        Assert.Equal(expected, exit);
+        Assert.Equal(ExitCode.Failed, exit);
     }
 
     [Fact]

@@ -128,7 +128,7 @@ public sealed class Restless : Process
                 Thread.Sleep(Timeout.Infinite);
             }
 
-            return new("restless", "Never lets time advance.", typeof(RestlessOptions), Deploy, []);
+            return new RestlessDefinition().ToKind();
         }
     }
 
@@ -141,8 +141,15 @@ public sealed class Restless : Process
     protected override void OnTimer(ProcessTimer timer) => timer.Set(SimDuration.Zero);
 
     protected override void OnMessage(ProcessRef source, object message) { }
+}
 
-    private static Component Deploy(ComponentDeployment home, object options) =>
+public sealed class RestlessDefinition : ComponentDefinition<RestlessOptions>
+{
+    public override string Name => "restless";
+
+    public override string Summary => "Never lets time advance.";
+
+    public override Component Deploy(ComponentDeployment home, RestlessOptions options) =>
         new(
             home.Name,
             "restless",

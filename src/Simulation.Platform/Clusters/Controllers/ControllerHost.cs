@@ -4,10 +4,10 @@ using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
-using Simulation.Platform.Clusters.Objects;
 using Simulation.Platform.Clusters.Reconciling;
 using Simulation.Platform.Clusters.Scaling;
 using Simulation.Platform.Clusters.Serving;
+using Simulation.Platform.Reconcilers;
 using Simulation.Services;
 
 namespace Simulation.Platform.Clusters.Controllers;

@@ -1,5 +1,5 @@
 using Simulation.Components.Clusters.Objects;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Clusters.Controllers;
 

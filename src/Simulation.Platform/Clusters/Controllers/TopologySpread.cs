@@ -1,6 +1,6 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Placement;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Clusters.Controllers;
 

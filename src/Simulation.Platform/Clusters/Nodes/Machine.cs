@@ -1,6 +1,6 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Nodes;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 using Simulation.Services;
 
 namespace Simulation.Platform.Clusters.Nodes;

@@ -3,8 +3,8 @@ using Simulation.Kernel;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Platform.Clusters.Objects;
 using Simulation.Platform.Clusters.Serving;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Clusters.Reconciling;
 

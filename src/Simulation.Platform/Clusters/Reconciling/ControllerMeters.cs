@@ -1,5 +1,5 @@
 using Simulation.Kernel.Metrics;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Clusters.Reconciling;
 

@@ -1,6 +1,6 @@
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Clusters.Reconciling;
 

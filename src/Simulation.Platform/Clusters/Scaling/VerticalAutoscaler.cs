@@ -1,8 +1,8 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
-using Simulation.Platform.Clusters.Objects;
 using Simulation.Platform.Clusters.Reconciling;
+using Simulation.Platform.Reconcilers;
 using Simulation.Services.Scaling;
 
 namespace Simulation.Platform.Clusters.Scaling;

@@ -1,7 +1,7 @@
 using Simulation.Components;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Networking;
-using Simulation.Platform.Clusters.Objects;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Clusters.Serving;
 

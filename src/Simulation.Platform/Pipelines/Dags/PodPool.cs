@@ -2,9 +2,9 @@ using System.Globalization;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Clusters.Reconciling;
 using Simulation.Kernel.Time;
-using Simulation.Platform.Clusters.Objects;
 using Simulation.Platform.Clusters.Reconciling;
 using Simulation.Platform.Clusters.Serving;
+using Simulation.Platform.Reconcilers;
 
 namespace Simulation.Platform.Pipelines.Dags;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Simulation.Histories.Writing;
 using Simulation.Reports.Files;
 using Simulation.Scenarios.Running;
@@ -17,22 +16,22 @@ public sealed class HistoryGrowthTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [SlowTheory]
-    [InlineData(20, 2, "full")]
-    [InlineData(200, 2, "lean")]
-    public void Tenants_store_about_200_bytes_per_operation(int tenants, int rate, string store)
+    [SlowFact]
+    public void Copies_of_a_shared_history_are_limited_and_every_tenant_can_be_checked()
     {
-        _folder.Scenario = Tenants(tenants, rate);
+        _folder.Scenario = Tenants(200, 2);
 
-        _folder.Expect(0, $"run - --store {store} --out @");
+        _folder.Expect(0, "run - --out @");
 
-        AssertStoredOnce(tenants, rate);
+        Assert.InRange(BytesOfHistories(), 0, HistoryFiles.LeanBytesMax + (200 * 2 * Seconds * 300));
+        File.Delete(_folder["test/latest/scenario.resolved.yaml"]);
+        _folder.Expect(0, "check @/test/latest/history-t199.jsonl --model linearizable");
     }
 
     [SlowTheory]
     [InlineData(2, "rm test/latest/history*")]
-    [InlineData(600, "test $(stat -c %h test/latest/history-t3.jsonl.gz) = 4")]
-    public void Fill_adds_a_shared_history_once(int rate, string beforeFill)
+    [InlineData(600, "rm test/latest/history-t3.jsonl.gz")]
+    public void Fill_adds_a_shared_history_for_each_workload(int rate, string beforeFill)
     {
         _folder.Scenario = Tenants(4, rate);
         _folder.Expect(0, "run - --store lean --events all --out @");
@@ -40,7 +39,10 @@ public sealed class HistoryGrowthTests : IDisposable
 
         _folder.Expect(0, "fill --out @");
 
-        AssertStoredOnce(4, rate);
+        Assert.Equal(
+            _folder.Read("test/latest/history-t0.jsonl"),
+            _folder.Read("test/latest/history-t3.jsonl")
+        );
     }
 
     [Fact]
@@ -69,15 +71,6 @@ public sealed class HistoryGrowthTests : IDisposable
                 )
         );
 
-    private void AssertStoredOnce(int tenants, int rate)
-    {
-        string bytes = _folder.Sh("du -cb test/latest/history-*.jsonl | tail -1 | cut -f1");
-
-        Assert.InRange(
-            long.Parse(bytes, CultureInfo.InvariantCulture) / (tenants * rate * Seconds),
-            100,
-            300
-        );
-        Assert.Equal(tenants, Directory.GetFiles(_folder["test/latest"], "history-*.jsonl").Length);
-    }
+    private long BytesOfHistories() =>
+        new DirectoryInfo(_folder["test/latest/"]).GetFiles(HistoryFiles.Pattern).Sum(file => file.Length);
 }

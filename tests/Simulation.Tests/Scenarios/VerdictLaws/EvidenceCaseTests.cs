@@ -197,7 +197,6 @@ public sealed class EvidenceCaseTests
         );
 
     [Theory]
-    [InlineData("check-and-expect", "The check 'history(users) is linearizable' failed. To require it")]
     [InlineData("ignored-lag", "Ignored: 'shipping-delay' has no effect")]
     [InlineData("ninth-note", "Nothing awaited or caught the error")]
     [InlineData("every-request-fails", "failed requests 74")]

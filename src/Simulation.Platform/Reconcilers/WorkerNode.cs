@@ -2,7 +2,7 @@ using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
 
-namespace Simulation.Platform.Clusters.Objects;
+namespace Simulation.Platform.Reconcilers;
 
 /// <summary>The API object of a node that runs pods.</summary>
 internal sealed record WorkerNode(string Name) : ClusterObject(Name)

@@ -2,7 +2,7 @@ using System.Globalization;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Platform.Clusters.Objects;
+namespace Simulation.Platform.Reconcilers;
 
 /// <summary>
 /// The store's deterministic state machine: all objects, and a revision that each change increments.

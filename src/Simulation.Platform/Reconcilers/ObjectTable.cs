@@ -2,7 +2,7 @@ using System.Collections;
 using System.Runtime.CompilerServices;
 using Simulation.Components.Clusters.Objects;
 
-namespace Simulation.Platform.Clusters.Objects;
+namespace Simulation.Platform.Reconcilers;
 
 /// <summary>A set of objects, ordered by kind and name.</summary>
 internal sealed class ObjectTable

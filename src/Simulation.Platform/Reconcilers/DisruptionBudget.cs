@@ -1,7 +1,7 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Quantities;
 
-namespace Simulation.Platform.Clusters.Objects;
+namespace Simulation.Platform.Reconcilers;
 
 /// <summary>
 /// A PodDisruptionBudget, which covers all pods of a deployment regardless of their owner. Exactly one of the two

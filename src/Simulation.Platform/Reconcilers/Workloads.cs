@@ -2,7 +2,7 @@ using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 
-namespace Simulation.Platform.Clusters.Objects;
+namespace Simulation.Platform.Reconcilers;
 
 /// <summary>The pods of one version of a deployment.</summary>
 internal sealed record ReplicaSet(string Name) : ClusterObject(Name)

@@ -1,7 +1,7 @@
 using Simulation.Components.Clusters.Objects;
 using Simulation.Kernel.Networking;
 
-namespace Simulation.Platform.Clusters.Objects;
+namespace Simulation.Platform.Reconcilers;
 
 /// <summary>The operation that an API request performs on an object.</summary>
 internal enum WriteVerb
