@@ -74,10 +74,14 @@ public abstract class ComponentDefinition<TOptions> : ComponentKind
     /// </summary>
     public virtual IReadOnlyList<WriteFlow> WriteFlows(TOptions options, string name) => [];
 
-    /// <summary>Returns the events that the options define, in addition to <see cref="ComponentKind.Events"/>.</summary>
+    /// <summary>
+    /// Returns the events that the options define, in addition to <see cref="ComponentKind.Events"/>.
+    /// </summary>
     public virtual IEnumerable<string> CustomEvents(TOptions options) => [];
 
-    /// <summary>Returns the subcomponents that the option <see cref="ComponentKind.SubcomponentsKey"/> defines.</summary>
+    /// <summary>
+    /// Returns the subcomponents that the option <see cref="ComponentKind.SubcomponentsKey"/> defines.
+    /// </summary>
     public virtual IReadOnlyList<ComponentPiece> Subcomponents(TOptions options) => [];
 
     /// <summary>Returns the part that a fault with <c>service</c> affects, or null for the whole component.</summary>
@@ -132,7 +136,9 @@ public abstract class ComponentDefinition<TOptions> : ComponentKind
     /// </summary>
     internal virtual IReadOnlyList<EndpointOutline> EndpointOutlines(TOptions options) => [];
 
-    /// <summary>Returns the <see cref="ComponentKind.Roles"/> and <see cref="ComponentKind.Events"/> that the options rule out.</summary>
+    /// <summary>
+    /// Returns the <see cref="ComponentKind.Roles"/> and <see cref="ComponentKind.Events"/> that the options rule out.
+    /// </summary>
     internal virtual IEnumerable<string> AbsentNames(TOptions options) => [];
 
     /// <summary>Returns what a component can do with the given options, or null if its kind does not say.</summary>
@@ -162,7 +168,9 @@ public abstract class ComponentDefinition<TOptions> : ComponentKind
     /// <summary>Returns what the options guarantee to a caller that requests a consistency. Null if unknown.</summary>
     internal virtual Assurance? Assures(TOptions options, RequestConsistency? requested) => null;
 
-    /// <summary>Returns how a search may size a component, or null if <see cref="ComponentKind.HoldsData"/> decides that.</summary>
+    /// <summary>
+    /// Returns how a search may size a component, or null if <see cref="ComponentKind.HoldsData"/> decides that.
+    /// </summary>
     internal virtual ComponentSizing? Sizing(TOptions options) => null;
 
     /// <summary>Returns the catalogue entry.</summary>

@@ -40,7 +40,8 @@ public sealed record ComponentDeployment(
     public SimTime LoadEnd { get; init; }
 
     /// <summary>
-    /// Returns a deployed component by name. Those in <see cref="ComponentDefinition{TOptions}.Dependencies(TOptions)"/> are always deployed.
+    /// Returns a deployed component by name. Those in
+    /// <see cref="ComponentDefinition{TOptions}.Dependencies(TOptions)"/> are always deployed.
     /// </summary>
     public Component Find(string name)
     {

@@ -102,14 +102,14 @@ internal sealed partial class ServiceReplica(
         );
         _handler = called.CreateHandler(tools, options, Complete);
         _deadlines = options.ObservesDeadlines
-            ? new CallerDeadlines(callContext, World.Metrics.Counts(name, "cancelled"))
+            ? new CallerDeadlines(callContext, World.Metrics.Counts(name, "cancelled"), Abandon)
             : null;
         BeginStartup();
     }
 
     private void BeginStartup()
     {
-        _startupTimer = CreateTimer("cold");
+        _startupTimer = CreateTimer("cold", BecomeReady);
         _isDesired = set?.IsDesired(number) != false;
         long cold = options.ColdStart.Draw(Random) + (options.Batch?.WarmUp ?? SimDuration.Zero).Nanoseconds;
         if (cold > 0 && !IsWarm)
@@ -119,14 +119,14 @@ internal sealed partial class ServiceReplica(
 
         if (options.StartupCpu > SimDuration.Zero && !IsWarm)
         {
-            _startupWork = new StartupWork(_workers.Cpu!, CreateTimer("startup-work"), options.StartupCpu);
+            _startupWork = new StartupWork(_workers.Cpu!, CreateTimer, options.StartupCpu);
         }
 
         _load.ReadyAt = Monotonic;
         set?.SetReady(number, isReady: cold <= 0);
         if (options.CrashAfter is { } life)
         {
-            _crashTimer = CreateTimer("defect");
+            _crashTimer = CreateTimer("defect", () => Abort(SimDuration.Zero));
             _crashTimer.Set(life);
         }
     }
@@ -184,32 +184,10 @@ internal sealed partial class ServiceReplica(
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
+    private void BecomeReady()
     {
-        if (ReferenceEquals(timer, _startupTimer))
-        {
-            _load.ReadyAt = Monotonic;
-            set?.SetReady(number, isReady: true);
-            return;
-        }
-
-        if (ReferenceEquals(timer, _crashTimer))
-        {
-            Abort(SimDuration.Zero);
-        }
-        else if (_deadlines?.TakeAbandoned(timer) is { } late)
-        {
-            Abandon(late);
-        }
-        else if (
-            !_workers.TryHandleTimer(timer)
-            && _rpcServer?.TryExpire(timer) != true
-            && _startupWork?.TryHandleTimer(timer) != true
-        )
-        {
-            _handler.OnTimer(timer);
-        }
+        _load.ReadyAt = Monotonic;
+        set?.SetReady(number, isReady: true);
     }
 
     private void HandleRequest(ProcessRef source, KvRequest request, Connection? connection)

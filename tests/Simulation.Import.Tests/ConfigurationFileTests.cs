@@ -192,7 +192,8 @@ public sealed class ConfigurationFileTests : ImportTestBase
                     "settings",
                     Sentinel
                         + "sentinel known-replica carts 192.0.2.2 6379\n"
-                        + $"sentinel known-sentinel carts {host} 26379 a\nsentinel known-sentinel carts 192.0.2.9 26379 b"
+                        + $"sentinel known-sentinel carts {host} 26379 a\nsentinel known-sentinel carts "
+                        + "192.0.2.9 26379 b"
                 )
             ),
             StringComparison.Ordinal

@@ -155,7 +155,7 @@ public sealed class BatchWorkTests
         {
             if (!_arrivals.TryGetValue(timer, out int number))
             {
-                Assert.True(Work.TryHandleTimer(timer));
+                base.OnTimer(timer);
                 return;
             }
 

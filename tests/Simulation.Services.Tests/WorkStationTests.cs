@@ -27,9 +27,10 @@ public sealed class WorkStationTests
             };
             var station = new WorkStation<string>(
                 test.World.Topology.Nodes[0],
-                name => process.RunAfter(1000.Seconds, () => { }),
+                (_, _) => process.RunAfter(1000.Seconds, () => { }),
                 options,
-                test.World.Random
+                test.World.Random,
+                (_, _) => { }
             );
             foreach (string job in (string[])["a", "b", "c", "d"])
             {
@@ -50,7 +51,7 @@ public sealed class WorkStationTests
         Node node = world.Topology.AddNode("n1", StoreWorld.Here);
         var queue = new QueueOptions { Limit = 3, WhenFull = WhenFull.Shed };
         var options = new StationOptions { Workers = 0, Queue = queue };
-        var station = new WorkStation<string>(node, _ => null!, options, world.Random);
+        var station = new WorkStation<string>(node, (_, _) => null!, options, world.Random, (_, _) => { });
         Assert.All((string[])["a", "b", "c"], job => Assert.Null(ShedFor(job)));
 
         Assert.True(station.Withdraw("b"));

@@ -235,7 +235,7 @@ internal sealed class ApplicationProcess(ApplicationHost host, ApplicationOption
         _statics = new ProcessStatics(Environment);
         Console = new ProcessConsole(AddLine);
         host.OnStarted(this);
-        CreateDrainTimer();
+        CreateDrainTimer(OnDrainDue);
 
         // The incarnations in a slot are numbered -1, -2 and so on.
         SimDuration delay = Math.Abs(Address.Incarnation) == 1 ? options.StartAfter : SimDuration.Zero;
@@ -245,7 +245,7 @@ internal sealed class ApplicationProcess(ApplicationHost host, ApplicationOption
     protected override void OnStop() => Terminate();
 
     /// <summary>Handles a change of <see cref="Node.IsDraining"/>. The process has no other kernel timer.</summary>
-    protected override void OnTimer(ProcessTimer timer)
+    private void OnDrainDue()
     {
         // A delegate is part of the test, and keeps running unless it handles the signal.
         if (Node.IsDraining && !_isTerminating && (options.Body is null || TerminationHandlers.Count > 0))

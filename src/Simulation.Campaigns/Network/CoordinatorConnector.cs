@@ -183,7 +183,8 @@ internal static class CoordinatorConnector
         $"the handshake with {to} failed; check that it is a sweep of this version with --listen {to}";
 
     private static string KeyMismatchMessage(NodeAddress to) =>
-        $"{to} uses a different secret or certificate than this process; pass the file that its sweep printed with --tls";
+        $"{to} uses a different secret or certificate than this process; pass the file that its sweep printed "
+        + "with --tls";
 }
 
 /// <summary>A coordinator refused to admit this node. Retrying will not help.</summary>

@@ -373,7 +373,8 @@ internal sealed class CheckCommand : Command
         {
             throw new CommandFailure(
                 ExitCode.NoSuchFile,
-                $"cannot read {path}: the gzip file is truncated or corrupt: copy it again, or extract the intact part with 'zcat'"
+                $"cannot read {path}: the gzip file is truncated or corrupt: copy it again, or extract the "
+                    + "intact part with 'zcat'"
             );
         }
         catch (IOException refused)

@@ -60,7 +60,9 @@ internal sealed class SeedsFlag
             );
     }
 
-    /// <summary>Returns the seeds of a sweep, which start at 1 unless they are a range. Null if the flag is absent.</summary>
+    /// <summary>
+    /// Returns the seeds of a sweep, which start at 1 unless they are a range. Null if the flag is absent.
+    /// </summary>
     /// <exception cref="CommandFailure">There are too few or too many seeds.</exception>
     public SeedRange? ReadForSweep(ParseResult parsed) =>
         parsed.GetValue(Option) is { First: var count } && IsNumber(parsed)

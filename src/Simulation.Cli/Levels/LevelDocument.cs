@@ -98,7 +98,8 @@ internal static class LevelDocument
             [
                 new Paragraph(
                     "Sustained operations per second, if each node has one core, a read takes "
-                        + $"{CapacityFormula.ReadMilliseconds} ms of it and a write {CapacityFormula.WriteMilliseconds} ms."
+                        + $"{CapacityFormula.ReadMilliseconds} ms of it and a write "
+                        + $"{CapacityFormula.WriteMilliseconds} ms."
                 ),
                 .. ByTopology(family).SelectMany(CapacityTables.Of),
                 LevelFiles.ChartedCurves(family).Length == 0

@@ -10,11 +10,14 @@ namespace Simulation.Components.Calls;
 /// <param name="SharedHosts">The process's host monitor, or null to create one.</param>
 internal sealed record CallContext(
     Action<ProcessRef, object> Send,
-    Func<string, ProcessTimer> CreateTimer,
+    TimerFactory CreateTimer,
     ProcessRef Address,
     HostMonitor? SharedHosts = null
 )
 {
+    /// <summary>Sends a request to another component.</summary>
+    public void SendRequest(ProcessRef target, object request) => Send(target, request);
+
     /// <summary>The node's clock.</summary>
     public NodeClock Clock { get; } = Address.Node.Clock;
 

@@ -132,10 +132,13 @@ public sealed class ClientContext
     /// <summary>Creates an unset timer that calls <see cref="IComponentClient.OnTimer"/>.</summary>
     public ProcessTimer CreateTimer(string name)
     {
-        var timer = new ProcessTimer(_process, name, due: null);
-        _clients.AddTimer(timer, this);
-        return timer;
+        ProcessTimer timer = null!;
+        return timer = CreateTimer(name, () => Client.OnTimer(timer));
     }
+
+    /// <summary>Creates an unset timer with a callback.</summary>
+    public ProcessTimer CreateTimer(string name, Action due) =>
+        new(_process, name, due) { IsOfLibrary = true };
 
     /// <summary>Delivers the result of a call to the caller.</summary>
     public void Complete(CallResult result)

@@ -43,8 +43,8 @@ public interface IComponentClient
     /// <summary>Handles the refusal of a sent message. Returns false if this client did not send it.</summary>
     bool TryHandleRefusal(ProcessRef target, object message) => false;
 
-    /// <summary>Called when a timer from <see cref="ClientContext.CreateTimer"/> fires.</summary>
-    void OnTimer(ProcessTimer timer);
+    /// <summary>Called when a timer from <see cref="ClientContext.CreateTimer(string)"/> fires.</summary>
+    void OnTimer(ProcessTimer timer) { }
 
     /// <summary>Called when a connection from <see cref="ClientContext.Connect"/> is established.</summary>
     void OnConnected(Connection connection) { }

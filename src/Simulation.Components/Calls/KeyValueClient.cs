@@ -14,10 +14,11 @@ internal sealed class KeyValueClient : IComponentClient
     {
         ProcessRef self = context.Address;
         _context = context;
-        _caller = new KvCaller(
+        _caller = new PeerCaller(
             context.Calls,
             CandidateOrder.SortByProximity(self.Node.Place, self.Index, target.Replicas),
             context.AttemptTimeout,
+            Complete,
             target.RouteFor(self, self.Index, context.Calls, context.Random)
         )
         {
@@ -30,33 +31,10 @@ internal sealed class KeyValueClient : IComponentClient
 
     public void Cancel(int operation) => _caller.Withdraw(operation);
 
-    public bool TryHandle(ProcessRef source, object message)
-    {
-        if (message is IRoutingUpdate update)
-        {
-            return _caller.TryHandle(source, update);
-        }
-
-        if (message is not KvReply reply || !_caller.IsOpen(reply.Operation))
-        {
-            return false;
-        }
-
-        if (_caller.TryHandle(source, reply, out KvCallResult result))
-        {
-            Complete(result);
-        }
-
-        return true;
-    }
-
-    public void OnTimer(ProcessTimer timer)
-    {
-        if (_caller.TryExpire(timer, out KvCallResult result))
-        {
-            Complete(result);
-        }
-    }
+    public bool TryHandle(ProcessRef source, object message) =>
+        message is IRoutingUpdate update
+            ? _caller.TryHandle(source, update)
+            : message is KvReply reply && _caller.TryHandle(source, reply);
 
     private void Complete(KvCallResult result) =>
         _context.Complete(

@@ -69,13 +69,10 @@ internal class OpenCall<TTarget>
         Reason = null;
     }
 
-    /// <summary>Resets the state for a new call that gives up earlier if no target works on it.</summary>
-    /// <param name="now">The caller's time.</param>
-    /// <param name="timeout">The timeout of the whole call.</param>
+    /// <summary>Makes a call that has begun give up earlier if no target works on it.</summary>
     /// <param name="outageTimeout">The timeout since the last <see cref="KeepWaiting"/>, or null for none.</param>
-    public void Begin(SimTime now, SimDuration timeout, SimDuration? outageTimeout)
+    public void LimitOutage(SimTime now, SimDuration? outageTimeout)
     {
-        Begin(now + timeout);
         _outageTimeout = outageTimeout;
         RestartOutageTimeout(now);
     }

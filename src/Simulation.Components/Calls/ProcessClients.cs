@@ -3,11 +3,10 @@ using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Calls;
 
-/// <summary>The clients of one process. Passes each timer, connection event and reply to its client.</summary>
+/// <summary>The clients of one process. Passes each connection event and reply to its client.</summary>
 internal sealed class ProcessClients : IProcessInterceptor
 {
     private readonly List<IComponentClient> _clients = [];
-    private readonly Dictionary<ProcessTimer, ClientContext> _contextByTimer = [];
     private int _streamCount;
 
     /// <summary>Returns the clients of a process, creating the collection on first use.</summary>
@@ -15,8 +14,6 @@ internal sealed class ProcessClients : IProcessInterceptor
         (ProcessClients)(process.Interceptor ??= new ProcessClients());
 
     public void Add(IComponentClient client) => _clients.Add(client);
-
-    public void AddTimer(ProcessTimer timer, ClientContext context) => _contextByTimer.Add(timer, context);
 
     /// <summary>Returns a new number for the name of a client's random stream.</summary>
     public int NextStream() => _streamCount++;
@@ -45,17 +42,6 @@ internal sealed class ProcessClients : IProcessInterceptor
         }
 
         return false;
-    }
-
-    public bool TryHandleTimer(ProcessTimer timer)
-    {
-        if (!_contextByTimer.TryGetValue(timer, out ClientContext? context))
-        {
-            return false;
-        }
-
-        context.Client.OnTimer(timer);
-        return true;
     }
 
     public bool TryHandleConnection(Connection connection, object message)

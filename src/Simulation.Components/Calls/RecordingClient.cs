@@ -1,5 +1,4 @@
 using Simulation.Components.Stores;
-using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Calls;
@@ -14,6 +13,4 @@ internal sealed class RecordingClient(IComponentClient inner, WriteRecorder writ
     }
 
     public void Cancel(int operation) => inner.Cancel(operation);
-
-    public void OnTimer(ProcessTimer timer) => inner.OnTimer(timer);
 }

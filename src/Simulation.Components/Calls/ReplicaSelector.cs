@@ -37,6 +37,11 @@ internal sealed class ReplicaSelector(
             $"weak-reads/{callContext.Address.Name}/{callContext.Address.Incarnation}/{number}"
         );
 
+    /// <summary>All replicas of the component, nearest first.</summary>
+    public ProcessRef[] Replicas => nearest;
+
+    public Route Route => route;
+
     /// <summary>Whether a roaming call goes through a virtual address, which does not check for dead hosts.</summary>
     public bool IsHttp { get; init; }
 

@@ -62,11 +62,8 @@ internal class Route
     /// <summary>Handles a routing update. Returns false if it is not for this route.</summary>
     public virtual bool TryHandle(ProcessRef source, IRoutingUpdate update) => false;
 
-    /// <summary>Whether a timer belongs to this route.</summary>
-    public virtual bool Owns(ProcessTimer timer) => false;
-
-    /// <summary>Handles a lookup timeout. Returns true if the client should continue with what it knows.</summary>
-    public virtual bool OnLookupTimeout() => false;
+    /// <summary>Names what to call when a lookup has failed, and the client may continue with what it knows.</summary>
+    public virtual void WhenLookupFails(Action proceed) { }
 }
 
 /// <summary>The client for which a route is created.</summary>

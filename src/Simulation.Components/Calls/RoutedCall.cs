@@ -5,8 +5,14 @@ using Simulation.Kernel.Nodes;
 namespace Simulation.Components.Calls;
 
 /// <summary>A call whose replicas are chosen by a <see cref="ReplicaSelector"/>.</summary>
-internal abstract class RoutedCall : OpenCall<ProcessRef>
+/// <param name="timer">Fires when the call's next step is due.</param>
+internal abstract class RoutedCall(ProcessTimer timer) : OpenCall<ProcessRef>
 {
+    public ProcessTimer Timer => timer;
+
+    /// <summary>The route over which the call was dispatched, or null before that.</summary>
+    public Route? Route { get; set; }
+
     /// <summary>The request; null if it is not a key-value request.</summary>
     public abstract KvRequest? KeyRequest { get; }
 

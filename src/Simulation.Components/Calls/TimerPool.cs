@@ -5,7 +5,8 @@ namespace Simulation.Components.Calls;
 
 /// <summary>A pool of reusable process timers, each with an associated value.</summary>
 /// <typeparam name="T">The type of the associated value.</typeparam>
-internal sealed class TimerPool<T>(CallContext callContext, string name)
+/// <param name="due">Receives the value of a timer that has fired.</param>
+internal sealed class TimerPool<T>(CallContext callContext, string name, Action<T> due)
     where T : class
 {
     private readonly Dictionary<ProcessTimer, T> _stateByTimer = [];
@@ -14,9 +15,7 @@ internal sealed class TimerPool<T>(CallContext callContext, string name)
     /// <summary>Starts a timer with an associated value.</summary>
     public ProcessTimer Start(T state, SimDuration after)
     {
-        ProcessTimer timer = _idleTimers.TryPop(out ProcessTimer? idle)
-            ? idle
-            : callContext.CreateTimer(name);
+        ProcessTimer timer = _idleTimers.TryPop(out ProcessTimer? idle) ? idle : Create();
         _stateByTimer.Add(timer, state);
         timer.Set(after);
         return timer;
@@ -30,15 +29,14 @@ internal sealed class TimerPool<T>(CallContext callContext, string name)
         _idleTimers.Push(timer);
     }
 
-    /// <summary>Releases an expired timer and gets its value. Returns false if it is not from this pool.</summary>
-    public bool TryTake(ProcessTimer timer, out T? state)
+    private ProcessTimer Create()
     {
-        if (!_stateByTimer.Remove(timer, out state))
+        ProcessTimer timer = null!;
+        return timer = callContext.CreateTimer(name, () =>
         {
-            return false;
-        }
-
-        _idleTimers.Push(timer);
-        return true;
+            _stateByTimer.Remove(timer, out T? state);
+            _idleTimers.Push(timer);
+            due(state!);
+        });
     }
 }

@@ -18,11 +18,11 @@ namespace Simulation.Components.Calls;
 internal sealed class TransactionCaller(
     CallContext context,
     ProcessRef[] coordinators,
-    SimDuration attemptTimeout
+    SimDuration attemptTimeout,
+    Action<TransactionCallResult> onEnded
 )
 {
     private readonly Dictionary<int, TransactionCall> _callsByOperation = [];
-    private readonly Dictionary<ProcessTimer, TransactionCall> _callsByTimer = [];
     private readonly Stack<TransactionCall> _callPool = new();
     private readonly ReplicaChoice _coordinatorChoice = new(
         coordinators,
@@ -35,18 +35,10 @@ internal sealed class TransactionCaller(
     /// <summary>Records the transactions that write for the audit, or null if they are not audited.</summary>
     public WriteRecorder? Writes { get; init; }
 
-    /// <summary>
-    /// How long a call continues while no coordinator works on it, as during a failover. Null means until its timeout.
-    /// </summary>
-    public SimDuration? OutageTimeout { get; init; }
-
     public int CoordinatorCount => coordinators.Length;
 
     /// <summary>Whether a call with this operation is open.</summary>
     public bool IsOpen(int operation) => _callsByOperation.ContainsKey(operation);
-
-    /// <summary>Whether a timer belongs to this caller.</summary>
-    public bool Owns(ProcessTimer timer) => _callsByTimer.ContainsKey(timer);
 
     /// <summary>Starts or continues a transaction.</summary>
     /// <param name="request">The request. Its operation must not already be open.</param>
@@ -64,19 +56,18 @@ internal sealed class TransactionCaller(
     {
         if (!_callPool.TryPop(out TransactionCall? call))
         {
-            if (_callsByTimer.Count == 0)
+            if (_callsByOperation.Count == 0)
             {
                 LostMessages.Subscribe(context.Address, OnLost);
             }
 
-            call = new TransactionCall(context.CreateTimer("transaction"));
-            _callsByTimer.Add(call.Timer, call);
+            call = CreateCall();
         }
 
         RecordSent(request);
         call.Request = request.End == TransactionEnd.None ? request with { ContinuesAtOnce = true } : request;
         call.State = state;
-        call.Begin(context.Monotonic, timeout, OutageTimeout);
+        call.Begin(context.Monotonic + timeout);
         call.WatchDuplicates(context.Address);
         call.Wait = request.Waits.BeginCall(context.Address, coordinators[0]);
         call.Copies.Clear();
@@ -157,15 +148,21 @@ internal sealed class TransactionCaller(
         return true;
     }
 
-    /// <summary>Handles an expired timer. Returns true if it ended a call.</summary>
-    public bool TryExpire(ProcessTimer timer, out TransactionCallResult end)
+    private TransactionCall CreateCall()
+    {
+        TransactionCall call = null!;
+        return call = new(context.CreateTimer("transaction", () =>
+            {
+                if (Expire(call, out TransactionCallResult end))
+                {
+                    onEnded(end);
+                }
+            }));
+    }
+
+    private bool Expire(TransactionCall call, out TransactionCallResult end)
     {
         end = default;
-        if (!_callsByTimer.TryGetValue(timer, out TransactionCall? call) || call.Request is null)
-        {
-            return false;
-        }
-
         if (call.LastTarget is null)
         {
             end = End(
@@ -197,7 +194,7 @@ internal sealed class TransactionCaller(
         {
             SendAttempt(
                 call,
-                call.Request.FirstStep == 0
+                call.Request!.FirstStep == 0
                     ? _coordinatorChoice.PickAfter(call.LastTarget!)
                     : call.LastTarget!
             );
@@ -207,7 +204,7 @@ internal sealed class TransactionCaller(
         call.LastTarget.CurrentProcess?.OnMessageLost(
             context.Address,
             call.LastTarget,
-            new AbandonedTransaction(call.Request)
+            new AbandonedTransaction(call.Request!)
         );
         TransactionStatus status = call.MayCommit ? TransactionStatus.Unknown : TransactionStatus.Aborted;
         end = End(call, status, call.LastTarget!, [], "the database is silent");

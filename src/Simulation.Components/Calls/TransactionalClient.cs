@@ -29,12 +29,17 @@ internal abstract class TransactionalClient : IComponentClient
         ProcessRef self = context.Address;
         _context = context;
         _callIds = CallIdAllocator.Of(context.World);
-        _timers = new TimerPool<OpenTransaction>(context.Calls, "transaction");
+        _timers = new TimerPool<OpenTransaction>(context.Calls, "transaction", paused =>
+        {
+            paused.PauseTimer = null;
+            OnPauseEnded(paused);
+        });
 
         _caller = new TransactionCaller(
             context.Calls,
             CandidateOrder.SortByProximity(self.Node.Place, self.Index, coordinators),
-            context.AttemptTimeout * 2
+            context.AttemptTimeout * 2,
+            OnStepsEnded
         );
     }
 
@@ -102,19 +107,6 @@ internal abstract class TransactionalClient : IComponentClient
             }
         );
 
-    public void OnTimer(ProcessTimer timer)
-    {
-        if (_timers.TryTake(timer, out OpenTransaction? paused))
-        {
-            paused!.PauseTimer = null;
-            OnPauseEnded(paused);
-        }
-        else if (_caller.TryExpire(timer, out TransactionCallResult result))
-        {
-            OnStepsEnded(result);
-        }
-    }
-
     /// <summary>Sends the first steps of a transaction. Returns false if the operation is not supported.</summary>
     protected abstract bool TryStart(OpenTransaction transaction);
 
@@ -155,7 +147,7 @@ internal abstract class TransactionalClient : IComponentClient
         _caller.Begin(request, TimeLeftOf(transaction), transaction, transaction.Coordinator);
     }
 
-    private void OnStepsEnded(in TransactionCallResult result)
+    private void OnStepsEnded(TransactionCallResult result)
     {
         var transaction = (OpenTransaction)result.State!;
         transaction.Coordinator = result.Coordinator;

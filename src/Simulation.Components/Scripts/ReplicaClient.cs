@@ -49,7 +49,7 @@ internal sealed class ReplicaClient : IComponentClient
     {
         _context = new ClientContext(caller, _ => { });
         _context.Attach(this, "");
-        (_ids, _timers) = (CallIdAllocator.Of(caller.World), new(_context.Calls, "call"));
+        (_ids, _timers) = (CallIdAllocator.Of(caller.World), new(_context.Calls, "call", TimeOut));
     }
 
     /// <summary>Sends a call. A one-way call succeeds at once.</summary>
@@ -93,9 +93,9 @@ internal sealed class ReplicaClient : IComponentClient
         return true;
     }
 
-    public void OnTimer(ProcessTimer timer)
+    private void TimeOut(ReplicaRequest request)
     {
-        if (_timers.TryTake(timer, out ReplicaRequest? request) && _open.Remove(request!.Id, out var open))
+        if (_open.Remove(request.Id, out var open))
         {
             open.OnReply(KvReply.Unknown(request.Id, "timeout"));
         }

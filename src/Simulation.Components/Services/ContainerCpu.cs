@@ -35,7 +35,7 @@ internal sealed class ContainerCpu
     /// <param name="node">The container's node.</param>
     /// <param name="limit">The CPU limit, or null for none.</param>
     /// <param name="createTimer">Creates a timer of the process.</param>
-    public ContainerCpu(World world, Node node, CpuLimit? limit, Func<string, ProcessTimer> createTimer)
+    public ContainerCpu(World world, Node node, CpuLimit? limit, TimerFactory createTimer)
     {
         _node = node;
         _processor = node.Processor ?? new SharedProcessor(world.Loop, int.MaxValue);
@@ -43,7 +43,7 @@ internal sealed class ContainerCpu
         _quota = limit is not null
             ? new Quota(
                 new SimDuration(Period.Nanoseconds * limit.Cores.Thousandths / 1_000),
-                createTimer("quota"),
+                createTimer("quota", BeginPeriod),
                 limit.ThrottledTime
             )
             : null;
@@ -89,19 +89,12 @@ internal sealed class ContainerCpu
         _runningJobs.Remove(timer);
     }
 
-    /// <summary>Handles the quota timer. Returns false for any other timer.</summary>
-    public bool TryHandleTimer(ProcessTimer timer)
+    private void BeginPeriod()
     {
-        if (!ReferenceEquals(timer, _quota?.Timer))
-        {
-            return false;
-        }
-
         Account();
         _suspendedJobs.ForEach(job => Run(job.Timer, job.Work));
         _suspendedJobs.Clear();
         EnforceQuota();
-        return true;
     }
 
     private void Run(ProcessTimer timer, SimDuration work)

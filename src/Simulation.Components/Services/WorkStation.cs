@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Services;
 
 /// <summary>
-/// A pool of workers with a FIFO queue. The owning process must pass the pool's timers to <see cref="TryFinish"/>.
+/// A pool of workers with a FIFO queue.
 /// Service takes longer on a slow node or when too many jobs share its cores.
 /// </summary>
 /// <typeparam name="TJob">The type of a job.</typeparam>
@@ -14,13 +14,15 @@ namespace Simulation.Components.Services;
 /// <param name="createTimer">Creates a timer of the owning process.</param>
 /// <param name="options">The number of workers, the service time and the queue limit.</param>
 /// <param name="random">The random stream for service times, which are drawn when service starts.</param>
+/// <param name="onDone">Receives each finished job, and the timer that identifies its worker.</param>
 /// <param name="meters">The metrics to record, or null for none.</param>
 /// <param name="onBegun">Called when a job's service starts. May be null.</param>
 internal sealed class WorkStation<TJob>(
     Node node,
-    Func<string, ProcessTimer> createTimer,
+    TimerFactory createTimer,
     StationOptions options,
     RandomStream random,
+    Action<TJob, ProcessTimer> onDone,
     StationMeters? meters = null,
     Action<TJob>? onBegun = null
 )
@@ -166,28 +168,24 @@ internal sealed class WorkStation<TJob>(
         return isFound;
     }
 
-    /// <summary>
-    /// Handles an expired timer, and returns true if it finished a job. The worker starts the next job immediately,
-    /// or after <see cref="Release"/> if <see cref="StationOptions.HoldsWorkers"/> is set.
-    /// </summary>
-    public bool TryFinish(ProcessTimer timer, out TJob? job)
+    private Worker CreateWorker()
     {
-        if (!_workersByTimer.TryGetValue(timer, out Worker? worker))
-        {
-            job = default;
-            return false;
-        }
+        Worker worker = null!;
+        return worker = new(createTimer("service", () => Finish(worker)));
+    }
 
+    private void Finish(Worker worker)
+    {
         if (Cpu is null)
         {
-            node.EndWork(timer);
+            node.EndWork(worker.Timer);
         }
         else
         {
-            Cpu.End(timer);
+            Cpu.End(worker.Timer);
         }
 
-        job = worker.Serving.Job;
+        TJob job = worker.Serving.Job;
         worker.IsWorking = false;
         Worked += node.Clock.Monotonic - worker.BegunAt;
         meters?.CpuWaits?.Record(node.Clock.Monotonic - worker.BegunAt - worker.UncontendedTime);
@@ -196,7 +194,7 @@ internal sealed class WorkStation<TJob>(
             ReleaseWorker(worker);
         }
 
-        return true;
+        onDone(job, worker.Timer);
     }
 
     /// <summary>Releases a held worker, identified by the timer that finished its job.</summary>
@@ -222,7 +220,7 @@ internal sealed class WorkStation<TJob>(
     {
         if (!_idleWorkers.TryPop(out Worker? worker))
         {
-            worker = new Worker(createTimer("service"));
+            worker = CreateWorker();
             _workersByTimer.Add(worker.Timer, worker);
         }
 

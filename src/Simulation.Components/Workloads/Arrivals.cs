@@ -7,16 +7,20 @@ namespace Simulation.Components.Workloads;
 /// <summary>Schedules the start of one client's operations.</summary>
 /// <param name="workload">The client's workload.</param>
 /// <param name="number">The client's number.</param>
-/// <param name="timer">Fires when an operation is due.</param>
+/// <param name="begin">Starts an operation.</param>
 internal sealed class Arrivals(
     World world,
     Workload workload,
     int number,
     ProcessRef client,
-    ProcessTimer timer
+    TimerFactory createTimer,
+    Action<PlannedOperation> begin
 ) : IPacedClient
 {
     private PlannedArrival? _nextArrival;
+
+    /// <summary>Fires when an operation is due.</summary>
+    private ProcessTimer Timer => field ??= createTimer("arrival", OnDue);
 
     private WorkloadPlan Plan => workload.Plan;
 
@@ -32,11 +36,7 @@ internal sealed class Arrivals(
         ScheduleNext(fromNow: Plan.Start > now ? Plan.Start - now : SimDuration.Zero, skipsPast: true);
     }
 
-    /// <summary>Whether a timer is the arrival timer.</summary>
-    public bool Owns(ProcessTimer other) => ReferenceEquals(other, timer);
-
-    /// <summary>Handles the timer. Returns the operation to start, or null if the workload has ended.</summary>
-    public PlannedOperation? Take()
+    private void OnDue()
     {
         workload.BeforeArrival?.Invoke();
         PlannedArrival planned = _nextArrival!.Value;
@@ -45,7 +45,10 @@ internal sealed class Arrivals(
             ScheduleNext(SimDuration.Zero, skipsPast: false);
         }
 
-        return world.Loop.Now < Plan.Stop ? workload.Source.Begin(number, planned) : null;
+        if (world.Loop.Now < Plan.Stop && workload.Source.Begin(number, planned) is { } operation)
+        {
+            begin(operation);
+        }
     }
 
     /// <summary>Schedules the next operation of a closed-loop workload when the previous one ends.</summary>
@@ -67,7 +70,7 @@ internal sealed class Arrivals(
 
         if (_nextArrival is { } planned)
         {
-            timer.Set(workload.Source.ActualTimeOf(planned.Due) - world.Loop.Now);
+            Timer.Set(workload.Source.ActualTimeOf(planned.Due) - world.Loop.Now);
         }
         else
         {
@@ -87,7 +90,7 @@ internal sealed class Arrivals(
                 : now + fromNow + (planned.Due - SimTime.Zero);
             if (due >= now || !skipsPast)
             {
-                timer.Set(due > now ? due - now : SimDuration.Zero);
+                Timer.Set(due > now ? due - now : SimDuration.Zero);
                 return;
             }
         }

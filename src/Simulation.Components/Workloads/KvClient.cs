@@ -41,7 +41,7 @@ internal class KvClient(Workload workload, int number) : LoadClient<KvClient.Ope
             && FindAwaiting(request.Operation, request.TryId) is { } open
         )
         {
-            OnConnectionRefused(open, target);
+            TargetOf(open).OnConnectionRefused(open, target);
         }
     }
 
@@ -147,7 +147,7 @@ internal class KvClient(Workload workload, int number) : LoadClient<KvClient.Ope
                 Refuse(open, isDequeue ? Functions.QueueEmpty : Functions.CasMismatch);
                 break;
             case KvStatus.Refused when reply.IsDraining:
-                OnDraining(open, source);
+                TargetOf(open).OnDraining(open, source);
                 break;
             case KvStatus.Refused:
                 open.Target.Selector.OnRefused(open, reply);

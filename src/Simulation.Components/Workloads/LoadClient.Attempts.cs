@@ -1,4 +1,3 @@
-using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -8,17 +7,12 @@ namespace Simulation.Components.Workloads;
 /// <content>Attempts, redirects and retries.</content>
 internal abstract partial class LoadClient<TOpen>
 {
-    private static readonly SimDuration RejectionDelay = 20.Milliseconds;
-
     /// <summary>Sends an attempt to a replica and starts its timeout.</summary>
-    protected void SendAttempt(TOpen open, ProcessRef replica)
-    {
-        if (open.Target.Selector.FindRefusal(open) is { } refusal)
-        {
-            open.Timer.Set(open.Reject(replica, refusal, Monotonic, RejectionDelay));
-            return;
-        }
+    protected static void SendAttempt(TOpen open, ProcessRef replica) =>
+        TargetOf(open).SendAttempt(open, replica);
 
+    private void StartAttempt(TOpen open, ProcessRef replica)
+    {
         workload.AttemptCount++;
         open.Sessions?.OnAttempt(open, replica);
         open.TargetIncarnation = open.UnansweredCount == 0 ? replica.Incarnation : open.TargetIncarnation;
@@ -33,7 +27,7 @@ internal abstract partial class LoadClient<TOpen>
     /// <summary>Sends the request of an attempt that has started.</summary>
     protected virtual void Transmit(TOpen open, ProcessRef replica, SimDuration timeout)
     {
-        object message = open.MessageFor(open.Target.SendsDeadlines ? timeout : null);
+        object message = open.MessageFor(TargetOf(open).SendsDeadlines ? timeout : null);
         message = message is KvRequest request ? open.Target.Selector.OnSending(replica, request) : message;
         SendOn(_connections.Take(replica));
         Send(replica, message);
@@ -59,7 +53,7 @@ internal abstract partial class LoadClient<TOpen>
     /// <param name="target">The replica that the redirect names; null for none.</param>
     /// <param name="hint">The cause; null if the operation needs the leader.</param>
     /// <param name="reason">The error to record if no other replica serves the operation.</param>
-    protected void FollowRedirect(
+    protected static void FollowRedirect(
         TOpen open,
         ProcessRef source,
         ProcessRef? target,
@@ -67,76 +61,24 @@ internal abstract partial class LoadClient<TOpen>
         string reason = "no primary is known"
     )
     {
-        open.RecordRefusal(reason);
         if (hint?.Cause != RedirectCause.Unreachable)
         {
             open.Sessions?.OnRedirected();
         }
 
-        target = open.Target.Selector.Redirect(open, source, target, hint);
-        switch (open.Redirect(source, target, open.Target.Replicas.Count))
-        {
-            case CallStep.AskNamed:
-                SendAttempt(open, target!);
-                break;
-            case CallStep.Pause:
-                open.Timer.Set(open.BackOff(Monotonic, Plan.RedirectBackOff, !Calls.Hosts.AreAllUp));
-                break;
-        }
+        TargetOf(open).FollowRedirect(open, source, target, hint, reason);
     }
 
-    /// <summary>Moves an operation away from a replica that is shutting down.</summary>
-    protected void OnDraining(TOpen open, ProcessRef source)
+    /// <summary>Retries after an attempt has timed out, or goes on waiting for it if it is still open.</summary>
+    private bool TryContinue(TOpen open)
     {
-        open.RecordRefusal(KvReply.Draining);
-        if (open.IsAwaiting(source))
-        {
-            open.Target.Selector.OnDraining(source);
-            Pause(open, Plan.RedirectBackOff);
-        }
-    }
-
-    /// <summary>
-    /// Handles a refused connection. This copy of the request had no effect, so another replica can be tried.
-    /// </summary>
-    protected void OnConnectionRefused(TOpen open, ProcessRef target)
-    {
-        const string Reason = "refused on the way";
-        if (Plan.FailsFast && open.IsAwaiting(target))
-        {
-            open.Target.Selector.Redirect(open, target, null, RedirectHint.Unreachable);
-            RefuseOrRetry(open, Reason);
-        }
-        else
-        {
-            if (Plan.WrittenFailFast is null && open.IsAwaiting(target))
-            {
-                workload.Assumptions.CountResend();
-            }
-
-            FollowRedirect(open, target, null, RedirectHint.Unreachable, Reason);
-        }
-    }
-
-    /// <summary>
-    /// Retries after an attempt has timed out. If that is not allowed, gives up unless it is still open.
-    /// </summary>
-    private void OnAttemptTimeout(TOpen open)
-    {
-        open.Target.Selector.OnTimeout(open);
         if (Retry(open))
         {
-            return;
+            return true;
         }
 
-        if (RetryPlanOf(open) is { ClosesAttempts: true })
-        {
-            GiveUp(open);
-        }
-        else
-        {
-            open.Timer.Set(open.TimeRemaining(Monotonic));
-        }
+        open.Timer.Set(open.TimeRemaining(Monotonic));
+        return RetryPlanOf(open) is not { ClosesAttempts: true };
     }
 
     /// <summary>
@@ -157,9 +99,7 @@ internal abstract partial class LoadClient<TOpen>
         open.RetryCount++;
         open.EndTry(World.Network.NextTryId(), retry.ClosesAttempts);
         workload.CountRetry();
-        Pause(open, pause);
+        open.Timer.Set(open.Pause(Monotonic, pause));
         return true;
     }
-
-    private void Pause(TOpen open, SimDuration length) => open.Timer.Set(open.Pause(Monotonic, length));
 }

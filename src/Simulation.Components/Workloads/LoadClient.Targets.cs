@@ -3,22 +3,25 @@ using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Workloads;
 
-/// <content>The called components and their service discovery.</content>
+/// <content>The called components.</content>
 internal abstract partial class LoadClient<TOpen>
 {
     /// <summary>Prepares to call a component.</summary>
-    protected ClientTarget AddTarget(
+    /// <param name="component">The component, or null if only its replicas are known or a library calls it.</param>
+    protected Target AddTarget(
         IReadOnlyList<ProcessRef> replicas,
         Func<RouteClient, Route> routeOf,
-        bool sendsDeadlines,
-        bool isHttp
+        Component? component
     )
     {
         string stream = _targets.Count == 0 ? "dns" : $"dns/{_targets.Count}";
         Route route = routeOf(new RouteClient(Address, number, Calls, Random.Split(stream)));
         ProcessRef[] nearest = CandidateOrder.SortByProximity(Address.Node.Place, number, replicas);
-        var selector = new ReplicaSelector(Calls, number, nearest, route, Plan.DriverUse) { IsHttp = isHttp };
-        _targets.Add(new ClientTarget(replicas, route, selector, sendsDeadlines));
+        ReplicaSelector selector = new(Calls, number, nearest, route, Plan.DriverUse)
+        {
+            IsHttp = component is not null && workload.UsesHttpFor(component),
+        };
+        _targets.Add(new Target(this, selector, replicas, component));
         return _targets[^1];
     }
 
@@ -26,29 +29,49 @@ internal abstract partial class LoadClient<TOpen>
     protected object Unwrap(object message) =>
         _targets.Aggregate(message, (wrapped, target) => target.Route.Unwrap(wrapped));
 
-    /// <summary>Passes a routing update to its target's route, and returns that target or null.</summary>
-    private ClientTarget? Deliver(ProcessRef source, IRoutingUpdate update) =>
-        update is IShardRedirect && _targets.Count > 1
-            ? _targets.Find(target =>
-                target.Replicas.Contains(source) && target.Route.TryHandle(source, update)
-            )
-            : _targets.Find(target => target.Route.TryHandle(source, update));
+    /// <summary>Returns the component that an operation calls.</summary>
+    protected static Target TargetOf(TOpen open) => (Target)open.Target;
 
-    private void SendUnresolved(ClientTarget target)
+    /// <summary>Passes a routing update to its target. Returns false if it has none.</summary>
+    private bool Deliver(ProcessRef source, IRoutingUpdate update) =>
+        _targets.Exists(target =>
+            (update is not IShardRedirect || _targets.Count == 1 || target.Replicas.Contains(source))
+            && target.TryHandle(source, update)
+        );
+
+    /// <summary>The client's calls to one component.</summary>
+    protected sealed class Target(
+        LoadClient<TOpen> client,
+        ReplicaSelector selector,
+        IReadOnlyList<ProcessRef> replicas,
+        Component? component
+    ) : Caller<TOpen>(client.Calls, selector), IClientTarget
     {
-        while (
-            target.Route.DiscoveredReplicas is not { Count: 0 }
-            && target.Unresolved.TryDequeue(out OpenOperation? waiting)
-        )
+        public IReadOnlyList<ProcessRef> Replicas => replicas;
+
+        /// <summary>Whether each attempt carries its timeout.</summary>
+        public bool SendsDeadlines { get; } = component?.SupportsDeadlines == true;
+
+        protected override ProcessRef PickFirst(TOpen call) => Selector.PickFirst(call, call.Roam);
+
+        protected override ProcessRef PickNext(TOpen call) =>
+            client.CanChangeReplica(call) ? Selector.PickNext(call) : call.LastTarget!;
+
+        protected override void Transmit(TOpen call, ProcessRef replica) =>
+            client.StartAttempt(call, replica);
+
+        protected override RefusalRule RuleFor(TOpen call, bool isRefusal) =>
+            isRefusal && client.Plan.FailsFast ? RefusalRule.Fail : RefusalRule.Wait;
+
+        protected override void Fail(TOpen call, string reason) => client.RetryOrEnd(call);
+
+        protected override bool TryContinue(TOpen call) => client.TryContinue(call);
+
+        protected override void GiveUp(TOpen call)
         {
-            // An operation that has timed out may have been reused since.
-            if (
-                _operationsById.GetValueOrDefault(waiting.Operation) is { LastTarget: null } open
-                && ReferenceEquals(open, waiting)
-                && ReferenceEquals(open.Target, target)
-            )
+            if (!call.IsRejected || Now >= call.Deadline || !client.Retry(call))
             {
-                SendAttempt(open, target.Selector.PickFirst(open, open.Roam));
+                client.GiveUp(call);
             }
         }
     }

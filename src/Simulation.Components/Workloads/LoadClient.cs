@@ -20,9 +20,8 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     where TOpen : OpenOperation
 {
     private readonly Dictionary<int, TOpen> _operationsById = [];
-    private readonly Dictionary<ProcessTimer, TOpen> _operationsByTimer = [];
     private readonly Stack<TOpen> _operationPool = new();
-    private readonly List<ClientTarget> _targets = [];
+    private readonly List<Target> _targets = [];
     private RandomStream _jitterRandom = null!;
     private readonly IdleConnections _connections = new(workload.Plan.Transport);
     private RetryBudget? _retryBudget;
@@ -36,7 +35,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     protected CallContext Calls { get; private set; } = null!;
 
     /// <summary>The workload's target.</summary>
-    protected ClientTarget DefaultTarget => _targets[0];
+    protected Target DefaultTarget => _targets[0];
 
     /// <inheritdoc/>
     public override string Describe() => $"{_operationsById.Count} open";
@@ -46,11 +45,13 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     {
         TakeRole("client");
         Calls = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
-        AddTarget(workload.Replicas, workload.RouteOf, workload.SendsDeadlines, workload.UsesHttp);
+        AddTarget(workload.Replicas, workload.RouteOf, workload.Target);
         _jitterRandom = World.Random.Split($"workload/{Plan.Name}/jitter/{number}");
         _retryBudget = Plan.Retry?.Budget is { } share ? new RetryBudget(share) { Owner = Address } : null;
         _meters = new ClientMeters(World, Address);
-        _arrivals = new Arrivals(World, workload, number, Address, CreateTimer("arrival"));
+        _arrivals = new Arrivals(World, workload, number, Address, CreateTimer, planned =>
+            OnArrival(planned)
+        );
         _arrivals.Start();
     }
 
@@ -62,48 +63,14 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
         {
             OnReply(source, message);
         }
-        else if (Deliver(source, directions) is { } updated)
+        else if (
+            Deliver(source, directions)
+            && directions is IShardRedirect moved
+            && FindOpen(moved.Operation) is { } open
+        )
         {
-            SendUnresolved(updated);
-            if (directions is IShardRedirect moved && FindOpen(moved.Operation) is { } open)
-            {
-                FollowRedirect(
-                    open,
-                    source,
-                    null,
-                    new RedirectHint(RedirectCause.WrongShard, moved.Directory)
-                );
-            }
+            FollowRedirect(open, source, null, new RedirectHint(RedirectCause.WrongShard, moved.Directory));
         }
-    }
-
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
-    {
-        foreach (ClientTarget target in _targets)
-        {
-            if (target.Route.Owns(timer))
-            {
-                if (target.Route.OnLookupTimeout())
-                {
-                    SendUnresolved(target);
-                }
-
-                return;
-            }
-        }
-
-        if (_arrivals.Owns(timer))
-        {
-            if (_arrivals.Take() is { } planned)
-            {
-                OnArrival(planned);
-            }
-
-            return;
-        }
-
-        OnOperationTimer(_operationsByTimer[timer]);
     }
 
     /// <summary>Handles a replica's reply.</summary>
@@ -157,7 +124,11 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     protected void RefuseOrRetry(TOpen open, string reason)
     {
         open.RecordRefusal(reason);
+        RetryOrEnd(open);
+    }
 
+    private void RetryOrEnd(TOpen open)
+    {
         // A late refusal of an earlier attempt must not replace the retry that is already scheduled.
         bool isBackingOff = open is { IsWaiting: false, RetryCount: > 0 };
         if (!isBackingOff && !Retry(open))
@@ -209,7 +180,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
         open.InvokedAt = World.Loop.Now;
         open.Roam = planned.Roam;
         RequestWaits waits = workload.Waits?.Begin(Address) ?? default;
-        open.Wait = waits.BeginCall(Address, open.Target.Route.AwaitedServer ?? open.Target.Replicas[0]);
+        open.Wait = waits.BeginCall(Address, open.Target.Route.AwaitedServer ?? TargetOf(open).Replicas[0]);
         Invoke(open, planned);
         _operationsById.Add(open.Operation, open);
         _meters.Begin();
@@ -218,18 +189,7 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     }
 
     /// <summary>Sends an operation's first attempt, as soon as the replicas are known.</summary>
-    protected virtual void Dispatch(TOpen open)
-    {
-        if (open.Target.Route.IsFresh)
-        {
-            SendAttempt(open, open.Target.Selector.PickFirst(open, open.Roam));
-            return;
-        }
-
-        open.Target.Unresolved.Enqueue(open);
-        open.Timer.Set(open.TimeRemaining(Monotonic));
-        open.Target.Route.Resolve();
-    }
+    protected virtual void Dispatch(TOpen open) => TargetOf(open).Dispatch(open);
 
     /// <summary>Returns the state of an idle session.</summary>
     protected TOpen TakeFromPool()
@@ -239,10 +199,10 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
             return idle;
         }
 
-        TOpen open = Create(CreateTimer("operation"));
+        TOpen open = null!;
+        open = Create(CreateTimer("operation", () => TargetOf(open).OnDue(open)));
         open.Target = DefaultTarget;
         BeginSession(open);
-        _operationsByTimer.Add(open.Timer, open);
         return open;
     }
 
@@ -252,33 +212,6 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
         bool isSticky =
             workload.Target is { HasStickySessions: true } && Plan is { Roam.Millionths: 0, Function: null };
         open.BeginSession(process, isSticky ? new(process, () => workload.BeginProcess(Address)) : null);
-    }
-
-    /// <summary>Handles the end of an attempt timeout, a backoff or the operation's timeout.</summary>
-    private void OnOperationTimer(TOpen open)
-    {
-        switch (open.Expire(Monotonic))
-        {
-            case CallStep.GiveUp when open.IsRejected && Monotonic < open.Deadline && Retry(open):
-                break;
-            case CallStep.GiveUp:
-                if (open.IsWaiting)
-                {
-                    open.Target.Selector.OnTimeout(open);
-                }
-
-                GiveUp(open);
-                break;
-            case CallStep.AskAnother:
-                OnAttemptTimeout(open);
-                break;
-            default:
-                SendAttempt(
-                    open,
-                    CanChangeReplica(open) ? open.Target.Selector.PickNext(open) : open.LastTarget!
-                );
-                break;
-        }
     }
 
     private void GiveUp(TOpen open)

@@ -30,19 +30,6 @@ internal sealed class LockClient(Workload workload, int number) : StatementClien
     protected override void OnArrival(in PlannedOperation planned) => Acquire(planned);
 
     /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
-    {
-        if (timer.Callback is { } due)
-        {
-            due();
-        }
-        else
-        {
-            base.OnTimer(timer);
-        }
-    }
-
-    /// <inheritdoc/>
     protected override void Dispatch(OpenRequest open)
     {
         KvRequest request = RequestOf(open);

@@ -13,18 +13,16 @@ namespace Simulation.Components.Workloads;
 /// is reused for a new logical process.
 /// </summary>
 /// <param name="timer">Fires when the operation's next step is due.</param>
-internal class OpenOperation(ProcessTimer timer) : RoutedCall
+internal class OpenOperation(ProcessTimer timer) : RoutedCall(timer)
 {
     /// <summary>The request of the latest attempt that the client has closed, or null.</summary>
     private object? _closedRequest;
 
     /// <summary>The component that the operation calls.</summary>
-    public ClientTarget Target { get; set; } = null!;
+    public IClientTarget Target { get; set; } = null!;
 
     /// <summary>The latest reply, if it reports the failure of a component behind the target.</summary>
     public KvReply? ForwardedFailure { get; set; }
-
-    public ProcessTimer Timer => timer;
 
     /// <summary>The number of the logical process in the history.</summary>
     public int Process { get; private set; }

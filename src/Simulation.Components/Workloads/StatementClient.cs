@@ -75,7 +75,7 @@ internal class StatementClient(Workload workload, int number) : KvClient(workloa
             && FindStatement(request.Operation, request.FirstStep, request.TryId) is { } open
         )
         {
-            OnConnectionRefused(open, target);
+            TargetOf(open).OnConnectionRefused(open, target);
         }
         else
         {

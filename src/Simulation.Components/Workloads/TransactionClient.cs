@@ -42,7 +42,7 @@ internal sealed class TransactionClient(Workload workload, int number)
             && ((TransactionRequest)open.Request!).FirstStep == request.FirstStep
         )
         {
-            OnConnectionRefused(open, target);
+            TargetOf(open).OnConnectionRefused(open, target);
         }
     }
 

@@ -81,12 +81,6 @@ internal sealed class Workload
     /// <summary>Creates the service discovery for a client.</summary>
     internal Func<RouteClient, Route> RouteOf { get; }
 
-    /// <summary>Whether clients send their timeout with each attempt.</summary>
-    internal bool SendsDeadlines { get; private set; }
-
-    /// <summary>Whether the clients are HTTP clients, which cannot choose the replica of a new connection.</summary>
-    internal bool UsesHttp { get; private set; }
-
     /// <summary>Creates a protocol-specific client. Null if the target does not need one.</summary>
     internal Func<Workload, int, Process>? ClientOf { get; private set; }
 
@@ -159,9 +153,7 @@ internal sealed class Workload
         }
 
         Workload workload = Deploy(world, own, recorder, target.Replicas, target.RouteOf);
-        workload.SendsDeadlines = target.SupportsDeadlines;
         workload.Target = target;
-        workload.UsesHttp = workload.UsesHttpFor(target);
         workload.ClientOf = target.ClientOf;
         workload.SendsStatements =
             target.AcceptsOnlyTransactions && plan is { Kind.Language: ClientLanguage.Keys, Function: null };
@@ -209,7 +201,7 @@ internal sealed class Workload
     /// <summary>Returns the workload with a name, or null.</summary>
     internal static Workload? Find(World world, string name) => world.Installed<Workload>(PartName(name));
 
-    /// <summary>Returns <see cref="UsesHttp"/> for the calls to a component.</summary>
+    /// <summary>Returns whether the clients cannot choose the replica of a new connection to a component.</summary>
     internal bool UsesHttpFor(Component target) => target.ServesHttp && (Plan.FailsFast || target.IsAnycast);
 
     /// <summary>The current retry policy, or null for no retries.</summary>

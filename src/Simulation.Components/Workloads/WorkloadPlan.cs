@@ -105,9 +105,6 @@ internal sealed record WorkloadPlan
             ? Calls.DriverUse.Never
             : Calls.DriverUse.UnlessRedirected;
 
-    /// <summary>The delay before trying the next replica after a redirect that names no target.</summary>
-    public SimDuration RedirectBackOff { get; init; } = 20.Milliseconds;
-
     /// <summary>The earliest time of an operation.</summary>
     public SimTime Start { get; init; }
 

@@ -44,7 +44,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
     {
         TakeRole("application");
         var callContext = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
-        _timers = new TimerPool<PendingCacheRequest>(callContext, "cache");
+        _timers = new TimerPool<PendingCacheRequest>(callContext, "cache", OnRequestTimer);
         _storeCaller = layout.NewStoreCaller(callContext, Random, OnStoreCallEnded);
         _storeLoads = new StoreLoads(
             _storeCaller,
@@ -59,7 +59,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         if (layout.NearCacheMetrics is not null)
         {
             _nearCache = _options.Near is null ? null : new NearCache(_options, Random.Split("near"));
-            _resendTimer = CreateTimer("invalidate");
+            _resendTimer = CreateTimer("invalidate", () => _invalidations!.Resend());
             _invalidations = new InvalidationSender(layout, Address, callContext, _resendTimer, World);
         }
 
@@ -146,23 +146,6 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         )
         {
             _stepUpdates.OnRefused(target, receipt);
-        }
-    }
-
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
-    {
-        if (ReferenceEquals(timer, _resendTimer))
-        {
-            _invalidations!.Resend();
-        }
-        else if (_timers.TryTake(timer, out PendingCacheRequest? pending))
-        {
-            OnRequestTimer(pending!);
-        }
-        else if (!_stepUpdates.TryExpire(timer))
-        {
-            _directCalls.OnTimer(timer);
         }
     }
 

@@ -87,7 +87,8 @@ internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperatio
                     ServiceTime = serviceTime,
                     Workers = _options.Latency is null ? 1 : int.MaxValue,
                 },
-                Random.Split("service")
+                Random.Split("service"),
+                (job, _) => Handle(job.Source, job.Message)
             );
             if (_options.Latency is null)
             {
@@ -195,18 +196,7 @@ internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperatio
     /// <inheritdoc/>
     protected override void OnTimer(ProcessTimer timer)
     {
-        if (
-            _requestQueue is not null
-            && _requestQueue.TryFinish(timer, out (ProcessRef Source, object Message) job)
-        )
-        {
-            Handle(job.Source, job.Message);
-        }
-        else
-        {
-            _writeBack.OnTimer(timer);
-        }
-
+        base.OnTimer(timer);
         UpdateMetrics();
     }
 

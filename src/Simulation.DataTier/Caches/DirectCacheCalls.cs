@@ -22,8 +22,9 @@ internal sealed class DirectCacheCalls(
     private const string TimedOut = "no cache node answered within the cache's 'timeout'";
 
     private readonly Dictionary<int, DirectCall> _callsByOperation = [];
-    private readonly TimerPool<DirectCall> _timers = new(context, "cache");
     private bool _hasBegun;
+
+    private TimerPool<DirectCall> Timers => field ??= new(context, "cache", TimeOut);
 
     public void Begin(ProcessRef client, KvRequest request)
     {
@@ -56,21 +57,16 @@ internal sealed class DirectCacheCalls(
         call.Awaited.Remove(source);
         if (call.IsRead || call.Awaited.Count == 0 || reply.Status != KvStatus.Done)
         {
-            _timers.Stop(call.Timer!);
+            Timers.Stop(call.Timer!);
             End(call, reply);
         }
 
         return true;
     }
 
-    public void OnTimer(ProcessTimer timer)
+    private void TimeOut(DirectCall call)
     {
-        if (!_timers.TryTake(timer, out DirectCall? call))
-        {
-            return;
-        }
-
-        KvRequest request = call!.Request;
+        KvRequest request = call.Request;
         if (call.Reply is { } reply)
         {
             call.Awaited.ForEach(holder => selector.TryFailOver(holder, request.Key));
@@ -127,7 +123,7 @@ internal sealed class DirectCacheCalls(
                     .Where(holder => !selector.IsUnresponsive(holder))
                     .DefaultIfEmpty(layout.OwnerOf(request.Key)),
             ];
-        call.Timer = _timers.Start(call, layout.Options.LookupTimeoutFor(request));
+        call.Timer = Timers.Start(call, layout.Options.LookupTimeoutFor(request));
         call.Wait = request.Waits.BeginAttempt(context.Address, call.Awaited[0]);
         context.Send(call.Awaited[0], request.Sent(context.Monotonic));
     }

@@ -23,7 +23,8 @@ internal sealed class StepUpdates(
 )
 {
     private readonly Dictionary<int, PendingCacheRequest> _awaited = [];
-    private readonly TimerPool<PendingCacheRequest> _timers = new(context, "cache-update");
+
+    private TimerPool<PendingCacheRequest> Timers => field ??= new(context, "cache-update", TimeOut);
 
     /// <summary>Sends an update, and replies at once unless the step waits for the cache node.</summary>
     public void Begin(ProcessRef client, KvRequest request)
@@ -56,7 +57,7 @@ internal sealed class StepUpdates(
     {
         if (FindAwaiting(source, operation) is { } pending)
         {
-            _timers.Stop(pending.Timer!);
+            Timers.Stop(pending.Timer!);
             End(pending, KvReply.Done(operation));
         }
     }
@@ -73,19 +74,12 @@ internal sealed class StepUpdates(
         }
     }
 
-    /// <summary>Handles a timeout. Returns false if this instance does not own the timer.</summary>
-    public bool TryExpire(ProcessTimer timer)
+    /// <summary>The step goes on after a failed update, as it does after a failed lookup.</summary>
+    private void TimeOut(PendingCacheRequest pending)
     {
-        if (!_timers.TryTake(timer, out PendingCacheRequest? pending))
-        {
-            return false;
-        }
-
-        // The step goes on after a failed update, as it does after a failed lookup.
-        _ = selector.TryFailOver(pending!.Target!, pending.Request.Key);
+        _ = selector.TryFailOver(pending.Target!, pending.Request.Key);
         pending.Wait.End(OpenWait.NoReply);
         End(pending, KvReply.Mismatch(pending.Request.Operation));
-        return true;
     }
 
     private void Await(ProcessRef client, KvRequest request)
@@ -93,7 +87,7 @@ internal sealed class StepUpdates(
         var pending = new PendingCacheRequest(client, request) { Target = selector.SelectNode(request.Key) };
         if (_awaited.TryAdd(request.Operation, pending))
         {
-            pending.Timer = _timers.Start(pending, layout.Options.LookupTimeoutFor(request));
+            pending.Timer = Timers.Start(pending, layout.Options.LookupTimeoutFor(request));
             pending.Wait = request.Waits.BeginAttempt(context.Address, pending.Target);
         }
     }

@@ -24,7 +24,7 @@ internal sealed class WriteBack(
     private readonly Dictionary<string, (int Client, long Sequence)> _sessionsByKey = new(
         StringComparer.Ordinal
     );
-    private readonly TimerPool<Action> _flushTimers = new(callContext, "flush");
+    private readonly TimerPool<Action> _flushTimers = new(callContext, "flush", due => due());
     private readonly Dictionary<string, (Value Value, int Count)> _dirtyByKey = new(StringComparer.Ordinal);
     private readonly Dictionary<int, string> _unflushedKeys = [];
 
@@ -112,13 +112,5 @@ internal sealed class WriteBack(
             : (numbers.Next(), 0);
         _sessionsByKey[request.Key] = (client, sequence + 1);
         return request with { Client = client, Sequence = sequence + 1, IdempotencyKey = request.Identity };
-    }
-
-    public void OnTimer(ProcessTimer timer)
-    {
-        if (_flushTimers.TryTake(timer, out Action? due))
-        {
-            due!();
-        }
     }
 }

@@ -60,7 +60,7 @@ internal sealed class ChangeFeed : IEventFeed
         _callContext = callContext;
         _disk = disk;
         _deliver = deliver;
-        _pollTimer = callContext.CreateTimer("poll");
+        _pollTimer = callContext.CreateTimer("poll", OnPollDue);
         _checkpoint = disk.OpenCell<IReadOnlyList<(long, ChangeTimeline?)>>(
             "positions",
             new (long, ChangeTimeline?)[layout.Source.ChangeLogs.Count]
@@ -118,14 +118,8 @@ internal sealed class ChangeFeed : IEventFeed
         }
     }
 
-    /// <inheritdoc/>
-    public void OnTimer(ProcessTimer timer)
+    private void OnPollDue()
     {
-        if (!ReferenceEquals(timer, _pollTimer))
-        {
-            return;
-        }
-
         if (!_isPolling)
         {
             Poll();

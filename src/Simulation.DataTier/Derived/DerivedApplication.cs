@@ -34,12 +34,12 @@ internal sealed class DerivedApplication(DerivedLayout layout) : Process
     {
         TakeRole("application");
         var callContext = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
-        _sourceCaller = layout.CreateSourceCaller(callContext, Address, isAudited: true);
+        _sourceCaller = layout.CreateSourceCaller(callContext, Address, OnSourceSilent, isAudited: true);
         _sinkCaller = layout.CreateCaller(layout.Sink, callContext, Random, OnSinkCallEnded);
         _keyCaller = layout.Source.IsKeyValue
             ? layout.CreateCaller(layout.Source, callContext, Random, OnKeyCallEnded)
             : null;
-        _tokenGate = new TokenGate(layout, callContext);
+        _tokenGate = new TokenGate(layout, callContext, OnSinkBehind);
     }
 
     /// <inheritdoc/>
@@ -67,22 +67,19 @@ internal sealed class DerivedApplication(DerivedLayout layout) : Process
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
+    private void OnSinkBehind(object state)
     {
-        if (_tokenGate.TryExpire(timer, out object? late))
+        if (state is PendingRequest refused)
         {
-            if (late is PendingRequest refused)
-            {
-                refused.FailureReason = "the sink is behind what the client has written";
-                ReplyIfComplete(refused);
-            }
+            refused.FailureReason = "the sink is behind what the client has written";
+            ReplyIfComplete(refused);
         }
-        else if (_sourceCaller.TryExpire(timer, out TransactionCallResult sourceEnd))
-        {
-            RollBack((PendingRequest)sourceEnd.State!, sourceEnd.Coordinator);
-            OnSourceCallEnded(sourceEnd);
-        }
+    }
+
+    private void OnSourceSilent(TransactionCallResult end)
+    {
+        RollBack((PendingRequest)end.State!, end.Coordinator);
+        OnSourceCallEnded(end);
     }
 
     /// <summary>
@@ -284,7 +281,7 @@ internal sealed class DerivedApplication(DerivedLayout layout) : Process
         );
     }
 
-    private void OnSourceCallEnded(in TransactionCallResult end)
+    private void OnSourceCallEnded(TransactionCallResult end)
     {
         var pending = (PendingRequest)end.State!;
         pending.CallsInFlight--;

@@ -108,9 +108,10 @@ internal sealed class DerivedLayout(
     public TransactionCaller CreateSourceCaller(
         CallContext callContext,
         ProcessRef self,
+        Action<TransactionCallResult> onEnded,
         bool isAudited = false
     ) =>
-        new(callContext, OrderByProximity(self, source.Replicas), options.StoreTimeout / 2)
+        new(callContext, OrderByProximity(self, source.Replicas), options.StoreTimeout / 2, onEnded)
         {
             Writes = isAudited ? WriteLedger.Of(world).RecorderFor(Name, source.Name) : null,
         };

@@ -36,7 +36,7 @@ internal sealed class DerivedRelay(DerivedLayout layout) : Process
         _progressWaiters = new ProgressWaiters(callContext);
         if (layout.Options.RebuildPlan is { Beside: false } && !layout.IsRewound)
         {
-            _rebuildTimer = CreateTimer("rebuild");
+            _rebuildTimer = CreateTimer("rebuild", Rewind);
             _rebuildTimer.Set(layout.TimeUntilRebuild);
         }
 
@@ -73,19 +73,17 @@ internal sealed class DerivedRelay(DerivedLayout layout) : Process
     /// <inheritdoc/>
     protected override void OnTimer(ProcessTimer timer)
     {
-        if (ReferenceEquals(timer, _rebuildTimer))
-        {
-            MechanismLog
-                .Record(Address, "rebuild", Symptoms.Metrics)
-                ?.Text = "a rebuild replayed all events into the live copy, and new ones waited behind them";
-            layout.IsRewound = true;
-            _changeFeed!.Rewind();
-            return;
-        }
-
-        _lanes.OnTimer(timer);
-        _feed.OnTimer(timer);
+        base.OnTimer(timer);
         EndBatch();
+    }
+
+    private void Rewind()
+    {
+        MechanismLog
+            .Record(Address, "rebuild", Symptoms.Metrics)
+            ?.Text = "a rebuild replayed all events into the live copy, and new ones waited behind them";
+        layout.IsRewound = true;
+        _changeFeed!.Rewind();
     }
 
     /// <inheritdoc/>

@@ -11,9 +11,6 @@ internal interface IEventFeed
     /// <summary>Handles a message, or ignores it if it is not for this feed.</summary>
     void OnMessage(ProcessRef source, object message);
 
-    /// <summary>Handles a timer, or ignores it if it does not belong to this feed.</summary>
-    void OnTimer(ProcessTimer timer);
-
     /// <summary>
     /// Confirms that the last batch is in the sink, so the feed can discard it and fetch the next.
     /// </summary>

@@ -22,10 +22,13 @@ internal sealed class OutboxFeed(
     Action<IReadOnlyList<SourceEvent>> deliver
 ) : IEventFeed
 {
-    private readonly TransactionCaller _caller = layout.CreateSourceCaller(callContext, self);
-    private readonly ProcessTimer _pollTimer = callContext.CreateTimer("poll");
     private readonly int _clientId = numbers.Next();
     private readonly List<string> _deliveredRows = [];
+
+    private TransactionCaller Caller =>
+        field ??= layout.CreateSourceCaller(callContext, self, OnTransactionEnded);
+
+    private ProcessTimer PollTimer => field ??= callContext.CreateTimer("poll", DeleteOrPoll);
 
     /// <inheritdoc/>
     public void Start() => ReadOutbox();
@@ -35,23 +38,10 @@ internal sealed class OutboxFeed(
     {
         if (
             message is TransactionReply reply
-            && _caller.TryHandle(source, reply, out TransactionCallResult end)
+            && Caller.TryHandle(source, reply, out TransactionCallResult end)
         )
         {
             OnTransactionEnded(end);
-        }
-    }
-
-    /// <inheritdoc/>
-    public void OnTimer(ProcessTimer timer)
-    {
-        if (_caller.TryExpire(timer, out TransactionCallResult end))
-        {
-            OnTransactionEnded(end);
-        }
-        else if (ReferenceEquals(timer, _pollTimer))
-        {
-            DeleteOrPoll();
         }
     }
 
@@ -94,14 +84,14 @@ internal sealed class OutboxFeed(
     {
         int operation = numbers.NextTransaction();
         var request = new TransactionRequest(operation, _clientId, 0, steps, TransactionEnd.Commit);
-        _caller.Begin(request, layout.Options.StoreTimeout, state: null);
+        Caller.Begin(request, layout.Options.StoreTimeout, state: null);
     }
 
-    private void OnTransactionEnded(in TransactionCallResult end)
+    private void OnTransactionEnded(TransactionCallResult end)
     {
         if (end.Status != TransactionStatus.Done)
         {
-            _pollTimer.Set(layout.Options.Poll);
+            PollTimer.Set(layout.Options.Poll);
         }
         else if (_deliveredRows.Count > 0)
         {
@@ -121,7 +111,7 @@ internal sealed class OutboxFeed(
         layout.Metrics.Backlog.Set(rows.Count);
         if (rows.Count == 0)
         {
-            _pollTimer.Set(layout.Options.Poll);
+            PollTimer.Set(layout.Options.Poll);
             return;
         }
 

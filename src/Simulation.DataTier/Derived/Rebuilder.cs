@@ -45,7 +45,7 @@ internal sealed class Rebuilder(DerivedLayout layout) : Process
             ReportsBacklog = _isServing.Value,
             OnCaughtUp = TakeOver,
         };
-        _startTimer = CreateTimer("rebuild");
+        _startTimer = CreateTimer("rebuild", StartFeed);
         _startTimer.Set(layout.TimeUntilRebuild);
     }
 
@@ -73,13 +73,16 @@ internal sealed class Rebuilder(DerivedLayout layout) : Process
     /// <inheritdoc/>
     protected override void OnTimer(ProcessTimer timer)
     {
+        base.OnTimer(timer);
         if (!ReferenceEquals(timer, _startTimer))
         {
-            _lanes.OnTimer(timer);
-            _feed.OnTimer(timer);
             Advance();
         }
-        else if (layout.HasSecondCopy)
+    }
+
+    private void StartFeed()
+    {
+        if (layout.HasSecondCopy)
         {
             _feed.Start();
         }

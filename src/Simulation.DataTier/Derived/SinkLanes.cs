@@ -3,7 +3,6 @@ using Simulation.Components.Sharding.Partitioning;
 using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel;
-using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
@@ -38,7 +37,7 @@ internal sealed class SinkLanes
         _onProgress = onProgress;
         _callIds = CallIdAllocator.Of(_world);
         _sinkCaller = layout.CreateCaller(layout.Sink, callContext, random, OnSinkCallEnded);
-        _retryTimers = new TimerPool<Lane>(callContext, "lane");
+        _retryTimers = new TimerPool<Lane>(callContext, "lane", Send);
 
         // Each lane and incarnation has its own client id, because a store ignores a client's lower sequence numbers.
         _lanes = [.. Enumerable.Range(0, layout.Options.Lanes).Select(_ => new Lane(_callIds.Next()))];
@@ -56,15 +55,6 @@ internal sealed class SinkLanes
         if (lane.QueuedEvents.Count == 1)
         {
             Advance(lane);
-        }
-    }
-
-    /// <summary>Handles a timer, or ignores it if it does not belong to a lane.</summary>
-    public void OnTimer(ProcessTimer timer)
-    {
-        if (_retryTimers.TryTake(timer, out Lane? lane))
-        {
-            Send(lane!);
         }
     }
 

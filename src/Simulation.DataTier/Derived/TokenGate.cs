@@ -19,11 +19,13 @@ internal sealed record Progressed(int Operation, long Position);
 /// <remarks>
 /// Source: Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994.
 /// </remarks>
-internal sealed class TokenGate(DerivedLayout layout, CallContext callContext)
+/// <param name="onTimedOut">Receives the state of a read that has waited in vain.</param>
+internal sealed class TokenGate(DerivedLayout layout, CallContext callContext, Action<object> onTimedOut)
 {
     private readonly Dictionary<int, WaitingRead> _waitingReads = [];
-    private readonly TimerPool<WaitingRead> _timers = new(callContext, "token");
     private long _knownPosition;
+
+    private TimerPool<WaitingRead> Timers => field ??= new(callContext, "token", OnDue);
 
     /// <summary>Whether reads are known to use the rebuilt second copy.</summary>
     public bool IsSwapped { get; private set; }
@@ -76,32 +78,21 @@ internal sealed class TokenGate(DerivedLayout layout, CallContext callContext)
             return null;
         }
 
-        _timers.Stop(waiting.Timer!);
+        Timers.Stop(waiting.Timer!);
         return waiting.State;
     }
 
-    /// <summary>Handles a timer. Returns false if it does not belong to this gate.</summary>
-    /// <param name="timer">The timer that fired.</param>
-    /// <param name="timedOut">The state of the read that timed out, or null for none.</param>
-    public bool TryExpire(ProcessTimer timer, out object? timedOut)
+    private void OnDue(WaitingRead waiting)
     {
-        timedOut = null;
-        if (!_timers.TryTake(timer, out WaitingRead? waiting))
-        {
-            return false;
-        }
-
-        if (callContext.Monotonic >= waiting!.Deadline)
+        if (callContext.Monotonic >= waiting.Deadline)
         {
             _waitingReads.Remove(waiting.Request.Operation);
-            timedOut = waiting.State;
+            onTimedOut(waiting.State);
         }
         else
         {
             RequestProgress(waiting);
         }
-
-        return true;
     }
 
     /// <summary>
@@ -121,7 +112,7 @@ internal sealed class TokenGate(DerivedLayout layout, CallContext callContext)
 
         SimDuration left = waiting.Deadline - callContext.Monotonic;
         SimDuration pause = layout.Options.TokenWait / 4;
-        waiting.Timer = _timers.Start(waiting, pause < left ? pause : left);
+        waiting.Timer = Timers.Start(waiting, pause < left ? pause : left);
     }
 
     private sealed class WaitingRead(ProgressRequest request, SimTime end, object state)

@@ -26,10 +26,11 @@ internal sealed class ReplicaTable : IReplicaTable
                 ServiceTime = null,
             },
             replica.Address.Node.Clock,
-            name => replica.CreateTimer(name, OnTimer),
+            replica.CreateTimer,
             replica.Random,
             group.GaugeOf(replica.Address),
-            job => job.Access
+            job => job.Access,
+            job => job.Then?.Invoke()
         );
         _station.Register(replica.Address, shard, replica.Address);
     }
@@ -69,14 +70,6 @@ internal sealed class ReplicaTable : IReplicaTable
         if (rejected.Client is { } client)
         {
             _replica.Send(client, KvReply.Refused(rejected.Access.Operation, "the shard's queue is full"));
-        }
-    }
-
-    private void OnTimer(ProcessTimer timer)
-    {
-        if (_station.TryEnd(timer, out Job job))
-        {
-            job.Then?.Invoke();
         }
     }
 

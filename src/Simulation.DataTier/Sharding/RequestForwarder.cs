@@ -55,14 +55,15 @@ internal sealed class RequestForwarder
 
         ShardCallers CreateCallers(int turn, Func<ProcessRef, bool> isCandidate) =>
             new(
-                new CallContext(context.Send, name => context.CreateTimer(name, OnTimer), context.Address),
+                new CallContext(context.Send, context.CreateTimer, context.Address),
                 shard =>
                     CandidateOrder.SortByProximity(
                         context.Address.Node.Place,
                         turn,
                         [.. store.ServersOf(view.Map!, shard).Where(isCandidate)]
                     ),
-                store.Plan
+                store.Plan,
+                OnCallEnded
             );
     }
 
@@ -105,24 +106,16 @@ internal sealed class RequestForwarder
         Begin(request, shard, new ForwardedRequest(null!, _context.Address, requester, timeout, Hops: 0));
 
     /// <summary>Handles another server's reply.</summary>
-    public void OnReply(ProcessRef source, KvReply reply)
-    {
-        if (
-            _inFlight.TryGetValue(reply.Operation, out ForwardedRequest forwarded)
-            && forwarded.Caller.TryHandle(source, reply, out KvCallResult end)
-        )
-        {
-            OnCallEnded(end);
-        }
-    }
+    public void OnReply(ProcessRef source, KvReply reply) =>
+        _inFlight.GetValueOrDefault(reply.Operation).Caller?.TryHandle(source, reply);
 
     /// <summary>Reroutes a request whose target shard does not own the key.</summary>
     public void Reroute(ShardingMessage.Moved moved)
     {
         if (
             !_inFlight.Remove(moved.Operation, out ForwardedRequest forwarded)
-            || forwarded.Caller.Withdraw(moved.Operation) is not { } call
-            || forwarded.Requester?.OnMoved(call.Request) == true
+            || forwarded.Caller.Withdraw(moved.Operation) is not { } request
+            || forwarded.Requester?.OnMoved(request) == true
         )
         {
             return;
@@ -130,7 +123,7 @@ internal sealed class RequestForwarder
 
         if (forwarded.Hops < MaxHops)
         {
-            Begin(call.Request, moved.Shard, forwarded with { Hops = forwarded.Hops + 1 });
+            Begin(request, moved.Shard, forwarded with { Hops = forwarded.Hops + 1 });
         }
         else if (forwarded.Requester is { } requester)
         {
@@ -144,7 +137,7 @@ internal sealed class RequestForwarder
 
     private void Begin(KvRequest request, int shard, in ForwardedRequest forwarded)
     {
-        KvCaller caller = CallersFor(request, forwarded.Client).GetCaller(shard);
+        PeerCaller caller = CallersFor(request, forwarded.Client).GetCaller(shard);
         _inFlight.Add(request.Operation, forwarded with { Caller = caller });
         caller.Begin(request, forwarded.Timeout, null);
     }
@@ -171,18 +164,7 @@ internal sealed class RequestForwarder
         return _readCallers[turn] ??= _createReadCallers(turn);
     }
 
-    private void OnTimer(ProcessTimer timer)
-    {
-        KvCaller owner = _callers.OwnerOf(timer)
-            ?? _indexCallers.OwnerOf(timer)
-            ?? _readCallers.Select(callers => callers?.OwnerOf(timer)).OfType<KvCaller>().First();
-        if (owner.TryExpire(timer, out KvCallResult end))
-        {
-            OnCallEnded(end);
-        }
-    }
-
-    private void OnCallEnded(in KvCallResult end)
+    private void OnCallEnded(KvCallResult end)
     {
         int operation = end.Request.Operation;
         _inFlight.Remove(operation, out ForwardedRequest forwarded);
@@ -197,7 +179,7 @@ internal sealed class RequestForwarder
     }
 
     private readonly record struct ForwardedRequest(
-        KvCaller Caller,
+        PeerCaller Caller,
         ProcessRef Client,
         IShardRequester? Requester,
         SimDuration Timeout,

@@ -7,49 +7,32 @@ namespace Simulation.DataTier.Sharding;
 /// <param name="callContext">Sends messages and creates timers.</param>
 /// <param name="serversOf">Returns a shard's servers, nearest first.</param>
 /// <param name="plan">The store's timeouts.</param>
+/// <param name="onEnded">Receives the result of each call.</param>
 internal sealed class ShardCallers(
     CallContext callContext,
     Func<int, ProcessRef[]> serversOf,
-    ShardedStorePlan plan
+    ShardedStorePlan plan,
+    Action<KvCallResult> onEnded
 )
 {
-    private readonly List<KvCaller?> _callers = [];
-    private readonly Dictionary<ProcessTimer, KvCaller> _callerByTimer = [];
+    private readonly List<PeerCaller?> _callers = [];
 
     /// <summary>Returns a shard's client, creating it on first use.</summary>
-    public KvCaller GetCaller(int shard)
+    public PeerCaller GetCaller(int shard)
     {
         while (_callers.Count <= shard)
         {
             _callers.Add(null);
         }
 
-        return _callers[shard] ??= Create(shard);
+        return _callers[shard] ??= new(callContext, serversOf(shard), plan.ResendAfter, onEnded)
+        {
+            OutageTimeout = plan.FailoverWait,
+        };
     }
-
-    /// <summary>Returns the client that owns a timer, or null if none does.</summary>
-    public KvCaller? OwnerOf(ProcessTimer timer) => _callerByTimer.GetValueOrDefault(timer);
 
     /// <summary>
     /// Discards the cached clients after shards have moved. In-flight calls keep their old targets.
     /// </summary>
     public void Reset() => _callers.Clear();
-
-    private KvCaller Create(int shard)
-    {
-        KvCaller caller = null!;
-        CallContext own = callContext with
-        {
-            CreateTimer = name =>
-            {
-                ProcessTimer timer = callContext.CreateTimer(name);
-                _callerByTimer.Add(timer, caller);
-                return timer;
-            },
-        };
-        return caller = new KvCaller(own, serversOf(shard), plan.ResendAfter)
-        {
-            OutageTimeout = plan.FailoverWait,
-        };
-    }
 }

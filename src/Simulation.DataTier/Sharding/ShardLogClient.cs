@@ -28,14 +28,15 @@ internal sealed class ShardLogClient
     {
         _callIds = CallIdAllocator.Of(context.World);
         _callers = new ShardCallers(
-            new CallContext(context.Send, name => context.CreateTimer(name, OnTimer), context.Address),
+            new CallContext(context.Send, context.CreateTimer, context.Address),
             shard => [.. store.Groups[shard].Replicas],
-            store.Plan
+            store.Plan,
+            OnCallEnded
         );
         _timeout = store.Plan.QueryTimeout;
     }
 
-    /// <summary>The replica that sent the latest result, or null before the first.</summary>
+    /// <summary>The replica that sent the latest reply, or null before the first.</summary>
     public ProcessRef? Responder { get; private set; }
 
     /// <summary>Runs a function on a shard's state machine.</summary>
@@ -61,22 +62,14 @@ internal sealed class ShardLogClient
     /// <summary>Handles a replica's reply.</summary>
     public void OnReply(ProcessRef source, KvReply reply)
     {
-        if (_activeCaller is not null && _activeCaller.TryHandle(source, reply, out KvCallResult end))
+        if (_activeCaller?.IsOpen(reply.Operation) == true)
         {
             Responder = source;
-            OnCallEnded(end);
+            _activeCaller.TryHandle(source, reply);
         }
     }
 
-    private void OnTimer(ProcessTimer timer)
-    {
-        if (_callers.OwnerOf(timer)!.TryExpire(timer, out KvCallResult end))
-        {
-            OnCallEnded(end);
-        }
-    }
-
-    private void OnCallEnded(in KvCallResult end)
+    private void OnCallEnded(KvCallResult end)
     {
         if (end.Reply is { Status: KvStatus.Done } reply)
         {

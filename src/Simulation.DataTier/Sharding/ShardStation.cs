@@ -43,20 +43,21 @@ internal sealed record ProcessingLimits(
 /// <param name="random">The random stream for service times.</param>
 /// <param name="gauge">Receives the queue length.</param>
 /// <param name="accessOf">Describes a request to the storage engine, or returns null if it needs none.</param>
+/// <param name="onDone">Receives each request whose work has ended.</param>
 internal sealed class ShardStation<TRequest>(
     ProcessingLimits plan,
     NodeClock clock,
-    Func<string, ProcessTimer> createTimer,
+    TimerFactory createTimer,
     RandomStream random,
     QueueGauge gauge,
-    Func<TRequest, StorageAccess?> accessOf
+    Func<TRequest, StorageAccess?> accessOf,
+    Action<TRequest> onDone
 )
     where TRequest : struct
 {
     private readonly Queue<TRequest> _queue = new();
     private readonly Dictionary<ProcessTimer, TRequest> _inService = [];
     private readonly Stack<ProcessTimer> _idleTimers = new();
-    private readonly ProcessTimer _rateTimer = createTimer("pace");
     private readonly Dictionary<ProcessTimer, StorageJob> _storageJobs = [];
     private readonly OrderedDictionary<string, int> _workersByStorageWait = new(StringComparer.Ordinal);
     private Func<StorageAccess, StorageJob>? _startStorageJob;
@@ -66,6 +67,8 @@ internal sealed class ShardStation<TRequest>(
     private long _offeredCount;
     private BacklogTracker? _backlogs;
     private ProcessRef _process = null!;
+
+    private ProcessTimer RateTimer => field ??= createTimer("pace", StartQueued);
 
     /// <summary>Whether requests run on the node's cores. Waits for the rate limit and for storage do not.</summary>
     private bool UsesCores => plan.ServiceTime is not null;
@@ -172,31 +175,31 @@ internal sealed class ShardStation<TRequest>(
         StartQueued();
     }
 
-    /// <summary>Handles a timer. Returns true if it completed a request.</summary>
-    public bool TryEnd(ProcessTimer timer, out TRequest done)
+    private ProcessTimer CreateWorkTimer()
     {
-        if (UsesCores && _inService.ContainsKey(timer) && !_storageJobs.ContainsKey(timer))
+        ProcessTimer timer = null!;
+        return timer = createTimer("work", () => End(timer));
+    }
+
+    private void End(ProcessTimer timer)
+    {
+        if (!_inService.TryGetValue(timer, out TRequest done))
+        {
+            return;
+        }
+
+        if (UsesCores && !_storageJobs.ContainsKey(timer))
         {
             _process.Node.EndWork(timer);
         }
 
-        if (plan.HasStorage && _inService.TryGetValue(timer, out done) && AwaitsStorage(timer, done))
+        if (!plan.HasStorage || !AwaitsStorage(timer, done))
         {
-            return false;
-        }
-
-        bool isWork = _inService.Remove(timer, out done);
-        if (isWork)
-        {
+            _inService.Remove(timer);
             _idleTimers.Push(timer);
-        }
-
-        if (isWork || ReferenceEquals(timer, _rateTimer))
-        {
             StartQueued();
+            onDone(done);
         }
-
-        return isWork;
     }
 
     /// <summary>Starts the next storage wait of a request whose service time is over, if one is left.</summary>
@@ -247,7 +250,7 @@ internal sealed class ShardStation<TRequest>(
             {
                 if (now < _nextStartAt)
                 {
-                    _rateTimer.Set(_nextStartAt - now);
+                    RateTimer.Set(_nextStartAt - now);
                     break;
                 }
 
@@ -256,7 +259,7 @@ internal sealed class ShardStation<TRequest>(
                 _pacedNanoseconds += interval.Nanoseconds;
             }
 
-            ProcessTimer timer = _idleTimers.TryPop(out ProcessTimer? idle) ? idle : createTimer("work");
+            ProcessTimer timer = _idleTimers.TryPop(out ProcessTimer? idle) ? idle : CreateWorkTimer();
             TRequest started = _queue.Dequeue();
             _inService.Add(timer, started);
             OnStarted?.Invoke(started);

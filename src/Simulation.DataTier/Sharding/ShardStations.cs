@@ -55,13 +55,14 @@ internal sealed class ShardStations(IProcessContext context, ShardedStore store,
         station = new ShardStation<ShardJob>(
             store.Plan.Limits.AtServer(store.Plan.Protocol),
             context.Address.Node.Clock,
-            name => context.CreateTimer(name, timer => End(station, timer)),
+            context.CreateTimer,
             context.Random,
             store.Groups[shard].GaugeOf(context.Address),
             job =>
                 job.Request?.Request is { } request
                     ? StorageAccess.Of(request, FollowerServes(request.Consistency))
-                    : null
+                    : null,
+            End
         )
         {
             IsAdmitted = job => job.Request is null,
@@ -98,9 +99,9 @@ internal sealed class ShardStations(IProcessContext context, ShardedStore store,
         }
     }
 
-    private void End(ShardStation<ShardJob> station, ProcessTimer timer)
+    private void End(ShardJob job)
     {
-        if (!station.TryEnd(timer, out ShardJob job) || job.Request is not { } request)
+        if (job.Request is not { } request)
         {
             return;
         }

@@ -4,7 +4,7 @@ namespace Simulation.Histories.Reading;
 internal static class Contradictions
 {
     /// <summary>Returns what the completion and the invocation say where they differ, or null.</summary>
-    public static (string Completed, string Invoked)? Find(in OperationFields invoked, in HistoryEvent e)
+    public static (string Completed, string Invoked)? Find(OperationFields invoked, in HistoryEvent e)
     {
         if (e.Function is not null && e.Function != invoked.Function)
         {

@@ -22,7 +22,7 @@ internal sealed class IndependentKeys
     public HistoryProblem? Contradiction { get; private set; }
 
     /// <summary>Notes a completion that would be a <see cref="Contradiction"/>.</summary>
-    public void CompareKeys(in OperationFields invoked, in HistoryEvent e, int invokedLine)
+    public void CompareKeys(OperationFields invoked, in HistoryEvent e, int invokedLine)
     {
         if (_isCandidate && e.Type == "ok" && e.Value.Items is [Value key, _] && NameOf(key) != invoked.Key)
         {

@@ -76,6 +76,7 @@ internal sealed partial record RedisPersistence(
             let hasLog = part.Image.Contains("bitnami", StringComparison.Ordinal)
             select (name, part.Role != StoreRole.Replica, Read(part.Settings.Texts, name, hasLog, store));
 
+    /// <summary>Reads the settings of one server.</summary>
     /// <param name="hasLog">The default of <c>appendonly</c>.</param>
     private static RedisPersistence Read(
         IEnumerable<SettingsText> texts,

@@ -12,8 +12,6 @@ internal interface IProcessInterceptor
 
     bool TryHandleRefusal(ProcessRef target, object message);
 
-    bool TryHandleTimer(ProcessTimer timer);
-
     /// <summary>Handles a message on a connection, or a <see cref="ConnectionSignal"/> if its state changed.</summary>
     bool TryHandleConnection(Connection connection, object message);
 }

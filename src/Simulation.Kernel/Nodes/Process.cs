@@ -231,7 +231,7 @@ public abstract class Process : UntypedActor
         World.Loop.After(SimDuration.Zero, new ProcessCrash(this, restartAfter));
 
     /// <summary>Creates a timer that fires whenever <see cref="Node.IsDraining"/> may have changed.</summary>
-    internal ProcessTimer CreateDrainTimer(Action? due = null) => _drainTimer = new(this, "drain", due);
+    internal ProcessTimer CreateDrainTimer(Action due) => _drainTimer = new(this, "drain", due);
 
     internal void OnDrainChanged() => _drainTimer?.Set(SimDuration.Zero);
 
@@ -316,7 +316,11 @@ public abstract class Process : UntypedActor
                 if (timer.ConsumeFired())
                 {
                     World.RecordProcessEvent(TraceKind.TimerFired, Address, timer.Name, timer.NameHash);
-                    if (Interceptor?.TryHandleTimer(timer) != true)
+                    if (timer.IsOfLibrary)
+                    {
+                        timer.Callback!();
+                    }
+                    else
                     {
                         OnTimer(timer);
                     }

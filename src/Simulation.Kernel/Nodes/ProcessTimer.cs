@@ -4,6 +4,9 @@ using Simulation.Kernel.Tracing;
 
 namespace Simulation.Kernel.Nodes;
 
+/// <summary>Creates an unset timer of a process, with its name in the trace and its callback.</summary>
+internal delegate ProcessTimer TimerFactory(string name, Action due);
+
 /// <summary>A reusable one-shot timer that runs on its node's clock. Setting it again reschedules it.</summary>
 public sealed class ProcessTimer : SimEvent
 {
@@ -28,6 +31,9 @@ public sealed class ProcessTimer : SimEvent
 
     /// <summary>Whether the kernel runs the callback itself, so that the process never sees the timer.</summary>
     internal bool BypassesProcess { get; init; }
+
+    /// <summary>Whether the timer is a client library's, so that the process's own code never sees it.</summary>
+    internal bool IsOfLibrary { get; init; }
 
     /// <summary>The hash of the name, for the fingerprint.</summary>
     internal ulong NameHash { get; }

@@ -20,12 +20,13 @@ internal sealed class StationLoad(string name, Distribution gap, StationOptions 
     protected override void OnStart()
     {
         _gapRandom = World.Random.Split("gaps");
-        _arrivalTimer = CreateTimer("arrival");
+        _arrivalTimer = CreateTimer("arrival", Arrive);
         _station = new WorkStation<int>(
             Address.Node,
             CreateTimer,
             options,
             World.Random.Split("service"),
+            (_, _) => { },
             new StationMeters(World.Metrics, name)
         );
         _arrivalTimer.Set(new SimDuration(gap.Draw(_gapRandom)));
@@ -35,17 +36,9 @@ internal sealed class StationLoad(string name, Distribution gap, StationOptions 
     protected override void OnMessage(ProcessRef source, object message) =>
         throw new InvariantViolation("the station load receives no messages");
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
+    private void Arrive()
     {
-        if (ReferenceEquals(timer, _arrivalTimer))
-        {
-            _station.TryEnter(0);
-            _arrivalTimer.Set(new SimDuration(gap.Draw(_gapRandom)));
-            return;
-        }
-
-        bool isDone = _station.TryFinish(timer, out _);
-        Invariant.That(isDone);
+        _station.TryEnter(0);
+        _arrivalTimer.Set(new SimDuration(gap.Draw(_gapRandom)));
     }
 }

@@ -71,14 +71,10 @@ internal static class ExpectationEvaluator
         MetricReading? denominator = assertion.Divisor is { } by
             ? measurements.Measure(by.Metric, by.Filters, window)
             : null;
-        if (
-            (
-                UnknownReason(measurement)
-                ?? UnknownReason(denominator)
-                ?? (denominator as MetricReading.AtLeast)?.Because
-            ) is
-            { } reason
-        )
+        string? reason = UnknownReason(measurement)
+            ?? UnknownReason(denominator)
+            ?? (denominator as MetricReading.AtLeast)?.Because;
+        if (reason is not null)
         {
             return new Evaluation(Judgement.Unknown, "", reason);
         }

@@ -15,14 +15,13 @@ namespace Simulation.Messaging.Consumers;
 /// <param name="finder">Looks for the coordinator while there is no connection.</param>
 /// <param name="connect">Opens a connection to a broker.</param>
 /// <param name="clock">The node's clock.</param>
-/// <param name="timer">Fires when the member gives up its coordinator.</param>
 internal sealed class CoordinatorConnection(
     GroupConfig groupConfig,
     BrokerConnections brokers,
     CoordinatorFinder finder,
     Func<int, Connection> connect,
     NodeClock clock,
-    ProcessTimer timer
+    TimerFactory createTimer
 )
 {
     /// <summary>The time by which a join may outlast the rebalance timeout.</summary>
@@ -35,6 +34,9 @@ internal sealed class CoordinatorConnection(
 
     /// <summary>The time since which the oldest unanswered request has been the next to be answered.</summary>
     private SimTime _waitingSince;
+
+    /// <summary>Fires when the member gives up its coordinator.</summary>
+    private ProcessTimer Timer => field ??= createTimer("coordinator-limit", WatchDeadlines);
 
     public bool IsOpen => _connection is not null;
 
@@ -71,7 +73,7 @@ internal sealed class CoordinatorConnection(
         _connection?.Close();
         _connection = null;
         _unanswered.Clear();
-        timer.Cancel();
+        Timer.Cancel();
         finder.Start();
     }
 
@@ -115,11 +117,11 @@ internal sealed class CoordinatorConnection(
         SimTime next = request < session ? request : session;
         if (_connection is null || next > now + groupConfig.HeartbeatInterval)
         {
-            timer.Cancel();
+            Timer.Cancel();
         }
         else if (next > now)
         {
-            timer.Set(next - now);
+            Timer.Set(next - now);
         }
         else if (request < session)
         {
@@ -129,17 +131,5 @@ internal sealed class CoordinatorConnection(
         {
             Close();
         }
-    }
-
-    /// <summary>Handles an expired timer. Returns false if neither this instance nor its finder owns it.</summary>
-    public bool TryExpire(ProcessTimer other)
-    {
-        if (!ReferenceEquals(other, timer))
-        {
-            return finder.TryExpire(other);
-        }
-
-        WatchDeadlines();
-        return true;
     }
 }

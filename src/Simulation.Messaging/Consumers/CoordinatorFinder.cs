@@ -10,15 +10,17 @@ namespace Simulation.Messaging.Consumers;
 /// <remarks>Source: <c>lookupCoordinator</c> in Kafka's <c>AbstractCoordinator</c>.</remarks>
 /// <param name="brokers">The broker connections and cluster metadata.</param>
 /// <param name="self">The member's process.</param>
-/// <param name="timer">Fires when the next request is due.</param>
 /// <param name="abandon">Called with a broker that has not answered within the request timeout.</param>
 internal sealed class CoordinatorFinder(
     BrokerConnections brokers,
     ProcessRef self,
-    ProcessTimer timer,
+    TimerFactory createTimer,
     Action<int> abandon
 )
 {
+    /// <summary>Fires when the next request is due.</summary>
+    private ProcessTimer Timer => field ??= createTimer("find-coordinator", Ask);
+
     /// <summary>The interval between requests, which is twice Kafka's <c>retry.backoff.ms</c>.</summary>
     private static readonly SimDuration Interval = 200.Milliseconds;
 
@@ -35,25 +37,19 @@ internal sealed class CoordinatorFinder(
         {
             brokers.RefreshMetadata();
         }
-        else if (!timer.IsSet)
+        else if (!Timer.IsSet)
         {
-            timer.Set(BrokerConnections.RetryBackoff);
+            Timer.Set(BrokerConnections.RetryBackoff);
         }
     }
 
-    public void Stop() => timer.Cancel();
+    public void Stop() => Timer.Cancel();
 
     public void OnAnswered(int broker) => _requests.Remove(broker);
 
-    /// <summary>Handles an expired timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer other)
+    private void Ask()
     {
-        if (!ReferenceEquals(other, timer))
-        {
-            return false;
-        }
-
-        timer.Set(Interval);
+        Timer.Set(Interval);
         int broker = Random.NextBelow(brokers.Count);
         SimTime now = self.Node.Clock.Monotonic;
         if (_requests.TryGetValue(broker, out var open) && brokers.BrokerOf(open.Connection) is not null)
@@ -61,7 +57,7 @@ internal sealed class CoordinatorFinder(
             if (now - open.SentAt < brokers.RequestTimeout)
             {
                 // A second request would only queue behind the first.
-                return true;
+                return;
             }
 
             abandon(broker);
@@ -69,6 +65,5 @@ internal sealed class CoordinatorFinder(
 
         _requests[broker] = (brokers.ConnectionTo(broker), now);
         brokers.Send(broker, new FindCoordinator());
-        return true;
     }
 }

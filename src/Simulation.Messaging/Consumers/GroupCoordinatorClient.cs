@@ -34,24 +34,21 @@ internal sealed class GroupCoordinatorClient
     /// <param name="connection">A dedicated connection, because coordinator responses can be slow.</param>
     /// <param name="listener">The member.</param>
     /// <param name="self">The member's process.</param>
-    /// <param name="heartbeatTimer">The heartbeat timer.</param>
-    /// <param name="retryTimer">The backoff timer for fetching committed offsets.</param>
     public GroupCoordinatorClient(
         GroupConfig groupConfig,
         BrokerConnections brokerConnections,
         CoordinatorConnection connection,
         IGroupListener listener,
         ProcessRef self,
-        ProcessTimer heartbeatTimer,
-        ProcessTimer retryTimer
+        TimerFactory createTimer
     )
     {
         _groupConfig = groupConfig;
         _brokerConnections = brokerConnections;
         _connection = connection;
         _listener = listener;
-        _heartbeatTimer = heartbeatTimer;
-        _retryTimer = retryTimer;
+        _heartbeatTimer = createTimer("heartbeat", OnHeartbeatDue);
+        _retryTimer = createTimer("offsets", RepeatOffsetFetch);
         _memberId = ((long)self.Index << GroupRequest.IncarnationBits) | (uint)self.Incarnation;
     }
 
@@ -190,28 +187,19 @@ internal sealed class GroupCoordinatorClient
         return isOwn;
     }
 
-    /// <summary>Handles an expired timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
+    private void RepeatOffsetFetch()
     {
-        if (ReferenceEquals(timer, _retryTimer))
+        if (_pendingOffsetFetch is not null)
         {
-            if (_pendingOffsetFetch is not null)
-            {
-                _connection.Send(_pendingOffsetFetch);
-            }
-
-            return true;
+            _connection.Send(_pendingOffsetFetch);
         }
+    }
 
-        if (!ReferenceEquals(timer, _heartbeatTimer))
-        {
-            return _connection.TryExpire(timer);
-        }
-
+    private void OnHeartbeatDue()
+    {
         _heartbeatTimer.Set(_groupConfig.HeartbeatInterval);
         _connection.WatchDeadlines();
         SendHeartbeat();
-        return true;
     }
 
     /// <summary>

@@ -21,7 +21,6 @@ internal sealed class GroupMember(int number, GroupConfig groupConfig) : Process
     private IMessageProcessor _processor = null!;
     private MessageOutput? _output;
     private PollLoop _pollLoop = null!;
-    private ProcessTimer _drainTimer = null!;
 
     /// <summary>Whether records that the member has forwarded are still in flight.</summary>
     public bool HasOutputInFlight => _output?.InFlightCount > 0;
@@ -39,24 +38,16 @@ internal sealed class GroupMember(int number, GroupConfig groupConfig) : Process
     protected override void OnStart()
     {
         _pollLoop = new PollLoop(groupConfig, Address, CreateTimer);
-        _drainTimer = CreateDrainTimer();
+
+        // The poll after every timer notices the drain.
+        CreateDrainTimer(() => { });
         Connection Open(int broker) => Connect(groupConfig.Log.Brokers[broker]);
-        _brokerConnections = new BrokerConnections(
-            Open,
-            number,
-            CreateTimer("metadata"),
-            groupConfig.Log.Brokers.Count
-        )
+        _brokerConnections = new BrokerConnections(Open, number, CreateTimer, groupConfig.Log.Brokers.Count)
         {
             MetadataMaxAge = groupConfig.Options.MetadataMaxAge ?? BrokerConnections.DefaultMetadataMaxAge,
             RequestTimeout = groupConfig.Options.RequestTimeout ?? BrokerConnections.DefaultRequestTimeout,
         };
-        _finder = new CoordinatorFinder(
-            _brokerConnections,
-            Address,
-            CreateTimer("find-coordinator"),
-            Disconnect
-        );
+        _finder = new CoordinatorFinder(_brokerConnections, Address, CreateTimer, Disconnect);
         _coordinatorClient = new GroupCoordinatorClient(
             groupConfig,
             _brokerConnections,
@@ -66,12 +57,11 @@ internal sealed class GroupMember(int number, GroupConfig groupConfig) : Process
                 _finder,
                 Open,
                 Address.Node.Clock,
-                CreateTimer("coordinator-limit")
+                CreateTimer
             ),
             _pollLoop,
             Address,
-            CreateTimer("heartbeat"),
-            CreateTimer("offsets")
+            CreateTimer
         );
         _fetcher = new RecordFetcher(
             _brokerConnections,
@@ -79,7 +69,7 @@ internal sealed class GroupMember(int number, GroupConfig groupConfig) : Process
             groupConfig.Options.Isolation == ReadRule.ReadCommitted,
             groupConfig.Tracker,
             Address.Node.Clock,
-            CreateTimer("fetch"),
+            CreateTimer,
             (partition, offset) => _pollLoop.ResetPosition(partition, offset)
         );
         CreateProcessor();
@@ -202,19 +192,7 @@ internal sealed class GroupMember(int number, GroupConfig groupConfig) : Process
     /// <inheritdoc/>
     protected override void OnTimer(ProcessTimer timer)
     {
-        // Check the processing timer first, because it fires most often.
-        if (
-            !_processor.TryExpire(timer)
-            && !_pollLoop.TryExpire(timer)
-            && !_brokerConnections.TryExpire(timer)
-            && !_coordinatorClient.TryExpire(timer)
-            && !_fetcher.TryExpire(timer)
-            && !ReferenceEquals(timer, _drainTimer)
-        )
-        {
-            Invariant.That(_output?.Sender.TryExpire(timer) == true);
-        }
-
+        base.OnTimer(timer);
         _pollLoop.Poll();
     }
 }

@@ -16,9 +16,6 @@ internal interface IMessageProcessor
     /// <summary>Abandons the current message, which another consumer may then process.</summary>
     void Stop();
 
-    /// <summary>Handles an expired timer. Returns false if this instance does not own it.</summary>
-    bool TryExpire(ProcessTimer timer);
-
     /// <summary>Handles a network message. Returns false if it is not for this instance.</summary>
     bool TryHandle(ProcessRef source, object message);
 }

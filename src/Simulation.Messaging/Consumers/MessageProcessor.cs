@@ -63,7 +63,7 @@ internal sealed class MessageProcessor : IMessageProcessor
         _history = history;
         _output = output;
         _onProcessed = onProcessed;
-        _timer = callContext.CreateTimer("work");
+        _timer = callContext.CreateTimer("work", Finish);
         _random = self.World.Random.Split($"work/{self.Name}/{self.Incarnation}");
         _writer =
             effects.Into is { } into && output is null
@@ -102,14 +102,8 @@ internal sealed class MessageProcessor : IMessageProcessor
         _deadLetterWriter?.Cancel();
     }
 
-    /// <inheritdoc/>
-    public bool TryExpire(ProcessTimer timer)
+    private void Finish()
     {
-        if (!ReferenceEquals(timer, _timer))
-        {
-            return false;
-        }
-
         if (_options.IsPoison(_message))
         {
             HandlePoison();
@@ -118,8 +112,6 @@ internal sealed class MessageProcessor : IMessageProcessor
         {
             ApplyEffect();
         }
-
-        return true;
     }
 
     /// <inheritdoc/>

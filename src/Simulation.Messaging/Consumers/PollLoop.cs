@@ -6,17 +6,12 @@ using Simulation.Messaging.Logs;
 namespace Simulation.Messaging.Consumers;
 
 /// <summary>A consumer's loop: it polls, processes records in order, commits, and rebalances between polls.</summary>
-internal sealed class PollLoop(
-    GroupConfig groupConfig,
-    ProcessRef self,
-    Func<string, ProcessTimer> createTimer
-) : IGroupListener
+internal sealed class PollLoop(GroupConfig groupConfig, ProcessRef self, TimerFactory createTimer)
+    : IGroupListener
 {
     /// <summary>How long a partition is paused before a poison record is retried.</summary>
     private static readonly SimDuration PoisonPause = 1.Seconds;
 
-    private readonly ProcessTimer _maxPollTimer = createTimer("poll-limit");
-    private readonly ProcessTimer _commitTimer = createTimer("commit");
     private readonly PolledRecords _polledRecords = new();
 
     /// <summary>The offset after the last processed record of each partition.</summary>
@@ -36,6 +31,10 @@ internal sealed class PollLoop(
 
     /// <summary>The number of the commit being awaited, or null if there is none.</summary>
     private long? _awaitedCommit;
+
+    private ProcessTimer CommitTimer => field ??= createTimer("commit", OnCommitDue);
+
+    private ProcessTimer MaxPollTimer => field ??= createTimer("poll-limit", Leave);
 
     public string Describe() => _commits.Describe(_processedOffsets);
 
@@ -102,32 +101,24 @@ internal sealed class PollLoop(
         _output = output;
         if (groupConfig.CommitMode == CommitRule.Auto)
         {
-            _commitTimer.Set(groupConfig.CommitInterval);
+            CommitTimer.Set(groupConfig.CommitInterval);
         }
 
         groupConfig.Tracker.ReleaseAll(self);
         _coordinatorClient.Join();
     }
 
-    /// <summary>Handles an expired timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
+    /// <summary>Leaves the group after too long a time without a poll. The member rejoins after its work.</summary>
+    private void Leave()
     {
-        if (ReferenceEquals(timer, _maxPollTimer))
-        {
-            // The poll interval was exceeded. Leave the group, and rejoin after processing finishes.
-            _coordinatorClient.Leave();
-            ((IGroupListener)this).OnExpelled();
-            return true;
-        }
+        _coordinatorClient.Leave();
+        ((IGroupListener)this).OnExpelled();
+    }
 
-        if (ReferenceEquals(timer, _commitTimer))
-        {
-            _isCommitDue = true;
-            _commitTimer.Set(groupConfig.CommitInterval);
-            return true;
-        }
-
-        return false;
+    private void OnCommitDue()
+    {
+        _isCommitDue = true;
+        CommitTimer.Set(groupConfig.CommitInterval);
     }
 
     /// <summary>Sets the next offset to process in a partition, for example after an offset reset.</summary>
@@ -199,7 +190,7 @@ internal sealed class PollLoop(
 
     private void ProcessFetchedRecords()
     {
-        _maxPollTimer.Set(groupConfig.PollIntervalMax);
+        MaxPollTimer.Set(groupConfig.PollIntervalMax);
         if (_output?.IsReady == false)
         {
             return;

@@ -19,7 +19,6 @@ internal readonly record struct FetchedRecord(
 /// <param name="onlyCommitted">Whether the isolation level is read-committed.</param>
 /// <param name="ledger">Tracks progress for metrics.</param>
 /// <param name="clock">The node's clock.</param>
-/// <param name="timer">Fires on a request timeout or at the end of a backoff.</param>
 /// <param name="moved">Called with the partition and its new offset after an offset reset or log
 /// truncation.</param>
 internal sealed class RecordFetcher(
@@ -28,7 +27,7 @@ internal sealed class RecordFetcher(
     bool onlyCommitted,
     IReadTracker ledger,
     NodeClock clock,
-    ProcessTimer timer,
+    TimerFactory createTimer,
     Action<int, long> moved
 )
 {
@@ -39,6 +38,9 @@ internal sealed class RecordFetcher(
 
     /// <summary>The index of the buffer at which the next poll starts.</summary>
     private int _nextBufferIndex;
+
+    /// <summary>Fires on a request timeout or at the end of a backoff.</summary>
+    private ProcessTimer Timer => field ??= createTimer("fetch", DropSilentBrokers);
 
     /// <summary>Starts fetching a partition at an offset. An offset of -1 applies the reset policy.</summary>
     public void StartFetching(int partition, long offset) =>
@@ -162,14 +164,8 @@ internal sealed class RecordFetcher(
         brokerConnections.RefreshMetadata();
     }
 
-    /// <summary>Handles an expired timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer other)
+    private void DropSilentBrokers()
     {
-        if (!ReferenceEquals(other, timer))
-        {
-            return false;
-        }
-
         SimTime now = clock.Monotonic;
         foreach (
             int broker in Enumerable
@@ -182,7 +178,6 @@ internal sealed class RecordFetcher(
         }
 
         SendFetch();
-        return true;
     }
 
     private Leader LeaderAt(int broker)
@@ -270,7 +265,7 @@ internal sealed class RecordFetcher(
 
         if (due != SimTime.MaxValue)
         {
-            timer.Set(due - now);
+            Timer.Set(due - now);
         }
     }
 

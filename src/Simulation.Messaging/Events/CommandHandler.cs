@@ -56,10 +56,11 @@ internal sealed class CommandHandler(int number, EventLayout layout) : Process
         TakeRole("application");
         var callContext = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
         _callIds = CallIdAllocator.Of(World);
-        _workTimers = new TimerPool<PendingCommand>(callContext, "work");
+        _workTimers = new TimerPool<PendingCommand>(callContext, "work", Decide);
         _store = new EventStoreClient(
             callContext,
-            CandidateOrder.SortByProximity(Address.Node.Place, Address.Index, layout.Replicas)
+            CandidateOrder.SortByProximity(Address.Node.Place, Address.Index, layout.Replicas),
+            OnStoreResult
         );
     }
 
@@ -90,19 +91,6 @@ internal sealed class CommandHandler(int number, EventLayout layout) : Process
                 break;
             default:
                 throw new InvariantViolation($"an application understands {message}");
-        }
-    }
-
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
-    {
-        if (_workTimers.TryTake(timer, out PendingCommand? command))
-        {
-            Decide(command!);
-        }
-        else if (_store.TryExpire(timer, out StoreCallResult end))
-        {
-            OnStoreResult(end);
         }
     }
 
@@ -151,7 +139,7 @@ internal sealed class CommandHandler(int number, EventLayout layout) : Process
     private void CallStore(PendingCommand command, EventRequest request) =>
         _store.Begin(request, _options.StoreTimeout, command, command.Request.Waits);
 
-    private void OnStoreResult(in StoreCallResult end)
+    private void OnStoreResult(StoreCallResult end)
     {
         if (end.State is not PendingCommand command)
         {

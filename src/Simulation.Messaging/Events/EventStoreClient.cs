@@ -11,12 +11,15 @@ namespace Simulation.Messaging.Events;
 /// </summary>
 /// <param name="callContext">Sends messages and creates timers.</param>
 /// <param name="replicas">The replicas, nearest first. Must not be empty.</param>
-internal sealed class EventStoreClient(CallContext callContext, ProcessRef[] replicas)
+internal sealed class EventStoreClient(
+    CallContext callContext,
+    ProcessRef[] replicas,
+    Action<StoreCallResult> onEnded
+)
 {
     private static readonly SimDuration LossCheckInterval = 250.Milliseconds;
 
     private readonly Dictionary<int, LogCall> _callsByNumber = [];
-    private readonly Dictionary<ProcessTimer, LogCall> _callsByTimer = [];
     private readonly Stack<LogCall> _idleCalls = new();
     private readonly ReplicaChoice _replicaChoice = new(
         replicas,
@@ -33,13 +36,12 @@ internal sealed class EventStoreClient(CallContext callContext, ProcessRef[] rep
     {
         if (!_idleCalls.TryPop(out LogCall? call))
         {
-            if (_callsByTimer.Count == 0)
+            if (_callsByNumber.Count == 0)
             {
                 LostMessages.Subscribe(callContext.Address, OnLost);
             }
 
-            call = new LogCall(callContext.CreateTimer("call"));
-            _callsByTimer.Add(call.Timer, call);
+            call = CreateCall();
         }
 
         call.Request = request;
@@ -100,15 +102,21 @@ internal sealed class EventStoreClient(CallContext callContext, ProcessRef[] rep
         return false;
     }
 
-    /// <summary>Handles an expired timer. Returns true only if a call of this client timed out.</summary>
-    public bool TryExpire(ProcessTimer timer, out StoreCallResult end)
+    private LogCall CreateCall()
+    {
+        LogCall call = null!;
+        return call = new(callContext.CreateTimer("call", () =>
+            {
+                if (Expire(call, out StoreCallResult end))
+                {
+                    onEnded(end);
+                }
+            }));
+    }
+
+    private bool Expire(LogCall call, out StoreCallResult end)
     {
         end = default;
-        if (!_callsByTimer.TryGetValue(timer, out LogCall? call))
-        {
-            return false;
-        }
-
         if (
             call.IsWaiting
             && call.Copies.IsInProgressAt(callContext.Address, call.LastTarget!, replicas)

@@ -17,7 +17,7 @@ namespace Simulation.Messaging.Producers;
 /// <param name="Clock">The node's clock.</param>
 internal sealed record ProducerContext(
     Func<int, Connection> Connect,
-    Func<string, ProcessTimer> CreateTimer,
+    TimerFactory CreateTimer,
     RandomStream Random,
     NodeClock Clock
 );
@@ -64,9 +64,9 @@ internal sealed class BatchSender
         _queues = queues;
         _links = links;
         _context = producerContext;
-        _wakeTimer = producerContext.CreateTimer("wake");
-        _requestTimer = producerContext.CreateTimer("patience");
-        _metadataTimer = producerContext.CreateTimer("metadata");
+        _wakeTimer = producerContext.CreateTimer("wake", Drain);
+        _requestTimer = producerContext.CreateTimer("patience", DropSilentBrokers);
+        _metadataTimer = producerContext.CreateTimer("metadata", OnMetadataDue);
     }
 
     /// <summary>The latest metadata, or null before the first response.</summary>
@@ -147,44 +147,31 @@ internal sealed class BatchSender
         return true;
     }
 
-    /// <summary>Handles an expired timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
+    private void OnMetadataDue()
     {
-        if (
-            !ReferenceEquals(timer, _metadataTimer)
-            && !ReferenceEquals(timer, _requestTimer)
-            && !ReferenceEquals(timer, _wakeTimer)
-        )
+        if (_isMetadataInFlight)
         {
-            return false;
+            _isMetadataInFlight = false;
+            _metadataBroker = (_metadataBroker + 1) % _links.Length;
         }
 
-        if (ReferenceEquals(timer, _metadataTimer))
-        {
-            if (_isMetadataInFlight)
-            {
-                _isMetadataInFlight = false;
-                _metadataBroker = (_metadataBroker + 1) % _links.Length;
-            }
-
-            RequestMetadata();
-        }
-        else if (ReferenceEquals(timer, _requestTimer))
-        {
-            foreach (BrokerLink link in _links)
-            {
-                if (link.InFlight.TryPeek(out SentRequest? oldest) && oldest.Due <= Monotonic)
-                {
-                    link.Connection?.Close();
-                    OnDisconnected(link);
-                }
-            }
-
-            SetRequestTimer();
-        }
-
+        RequestMetadata();
         Drain();
-        return true;
+    }
+
+    private void DropSilentBrokers()
+    {
+        foreach (BrokerLink link in _links)
+        {
+            if (link.InFlight.TryPeek(out SentRequest? oldest) && oldest.Due <= Monotonic)
+            {
+                link.Connection?.Close();
+                OnDisconnected(link);
+            }
+        }
+
+        SetRequestTimer();
+        Drain();
     }
 
     /// <summary>Sends all ready batches and sets a timer for the next one.</summary>

@@ -28,7 +28,6 @@ internal sealed class CoordinatorLink(
     /// <summary>The backoff of Kafka's producer while the previous transaction is still completing.</summary>
     private static readonly SimDuration BusyPause = 20.Milliseconds;
 
-    private readonly ProcessTimer _timer = producerContext.CreateTimer("transaction");
     private int? _coordinatorId;
     private Connection? _connection;
     private TransactionRequest? _pendingRequest;
@@ -36,6 +35,8 @@ internal sealed class CoordinatorLink(
 
     /// <summary>Whether a request is in flight, as opposed to waiting for a retry.</summary>
     private bool _isUnanswered;
+
+    private ProcessTimer Timer => field ??= producerContext.CreateTimer("transaction", OnDue);
 
     /// <summary>Whether a request is pending.</summary>
     public bool IsBusy => _pendingRequest is not null;
@@ -90,7 +91,7 @@ internal sealed class CoordinatorLink(
         }
 
         _isUnanswered = false;
-        _timer.Cancel();
+        Timer.Cancel();
         switch (answer.Error)
         {
             case TransactionError.None or TransactionError.Fenced:
@@ -98,7 +99,7 @@ internal sealed class CoordinatorLink(
                 _pendingRequest = null;
                 break;
             case TransactionError.Busy:
-                _timer.Set(BusyPause);
+                Timer.Set(BusyPause);
                 break;
             case TransactionError.NotCoordinator:
                 Disconnect();
@@ -124,25 +125,21 @@ internal sealed class CoordinatorLink(
         return isOwn;
     }
 
-    /// <summary>Handles an expired timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
+    private void OnDue()
     {
-        bool isOwn = ReferenceEquals(timer, _timer);
-        if (isOwn && _isUnanswered)
+        if (_isUnanswered)
         {
             Disconnect();
         }
-        else if (isOwn && _connection is null)
+        else if (_connection is null)
         {
             refresh();
-            _timer.Set(requestTimeout);
+            Timer.Set(requestTimeout);
         }
-        else if (isOwn)
+        else
         {
             SendPending();
         }
-
-        return isOwn;
     }
 
     private void Disconnect()
@@ -150,12 +147,12 @@ internal sealed class CoordinatorLink(
         _connection?.Close();
         _connection = null;
         _isUnanswered = false;
-        _timer.Set(RetryBackoff);
+        Timer.Set(RetryBackoff);
     }
 
     private void SendPending()
     {
-        _timer.Cancel();
+        Timer.Cancel();
         if (_pendingRequest is null || _connection is null)
         {
             return;
@@ -164,6 +161,6 @@ internal sealed class CoordinatorLink(
         _pendingRequest = _pendingRequest with { Number = ++_lastRequestNumber };
         _connection.Send(_pendingRequest);
         _isUnanswered = true;
-        _timer.Set(requestTimeout);
+        Timer.Set(requestTimeout);
     }
 }

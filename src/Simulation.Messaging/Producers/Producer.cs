@@ -54,8 +54,8 @@ internal sealed class Producer(Workload workload, int number, LogLayout layout) 
             this,
             _options.Transaction is null ? null : Address.Name
         );
-        _commitTimer = CreateTimer("rest");
-        _arrivals = new Arrivals(World, workload, number, Address, CreateTimer("arrival"));
+        _commitTimer = CreateTimer("rest", EndTransaction);
+        _arrivals = new Arrivals(World, workload, number, Address, CreateTimer, planned => Begin(planned));
         _arrivals.Start();
         _sender.Begin(number);
     }
@@ -70,26 +70,6 @@ internal sealed class Producer(Workload workload, int number, LogLayout layout) 
 
     /// <inheritdoc/>
     protected override void OnReset(Connection connection) => _ = _sender.TryHandleReset(connection);
-
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
-    {
-        if (_arrivals.Owns(timer))
-        {
-            if (_arrivals.Take() is { } planned)
-            {
-                Begin(planned);
-            }
-        }
-        else if (ReferenceEquals(timer, _commitTimer))
-        {
-            EndTransaction();
-        }
-        else
-        {
-            _ = _sender.TryExpire(timer);
-        }
-    }
 
     private void Begin(in PlannedOperation planned)
     {

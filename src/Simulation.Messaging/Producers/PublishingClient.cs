@@ -16,13 +16,14 @@ internal abstract class PublishingClient(ClientContext context) : IComponentClie
 {
     private const string OnlyPublishes = "a broker only accepts messages";
 
-    private readonly TimerPool<OpenPublish> _timeouts = new(context.Calls, "call");
     private readonly Dictionary<int, OpenPublish> _publishesByOperation = [];
     private readonly Dictionary<int, OpenPublish> _publishesById = [];
 
     /// <summary>Results wait here until the producer has finished its step, since a caller may call again.</summary>
     private readonly List<CallResult> _results = [];
     private int _lastId;
+
+    private TimerPool<OpenPublish> Timeouts => field ??= new(context.Calls, "call", TimeOut);
 
     /// <summary>Returns whether an operation can be sent to a broker.</summary>
     public static bool Publishes(KvFunction function) =>
@@ -35,7 +36,7 @@ internal abstract class PublishingClient(ClientContext context) : IComponentClie
             ? request.LimitTimeout(timeout, context.Monotonic)
             : SimDuration.Zero;
         var publish = new OpenPublish(++_lastId, request, state);
-        publish.Timer = _timeouts.Start(publish, timeout);
+        publish.Timer = Timeouts.Start(publish, timeout);
         _publishesByOperation.Add(request.Operation, publish);
         _publishesById.Add(publish.Id, publish);
         if (timeout > SimDuration.Zero)
@@ -50,7 +51,7 @@ internal abstract class PublishingClient(ClientContext context) : IComponentClie
     {
         if (_publishesByOperation.TryGetValue(operation, out OpenPublish? publish))
         {
-            _timeouts.Stop(publish.Timer);
+            Timeouts.Stop(publish.Timer);
             publish.Wait.End(OpenWait.NoReply);
             _ = Abandon(publish);
         }
@@ -58,25 +59,23 @@ internal abstract class PublishingClient(ClientContext context) : IComponentClie
         _results.RemoveAll(result => result.Request.Operation == operation);
     }
 
-    /// <inheritdoc/>
-    public void OnTimer(ProcessTimer timer)
-    {
-        if (_timeouts.TryTake(timer, out OpenPublish? publish))
+    /// <summary>Creates a timer of the sender, which may end calls.</summary>
+    protected ProcessTimer CreateTimer(string name, Action due) => context.CreateTimer(name, () =>
         {
-            bool isUnsent = Abandon(publish!);
-            AddResult(
-                publish!,
-                isUnsent ? Outcome.Refused : Outcome.Lost,
-                !Publishes(publish!.Request.Function) ? OnlyPublishes
-                    : isUnsent ? "not sent in time"
-                    : CallResult.TimedOut
-            );
-        }
-        else
-        {
-            HandleTimer(timer);
-        }
+            due();
+            DeliverResults();
+        });
 
+    private void TimeOut(OpenPublish publish)
+    {
+        bool isUnsent = Abandon(publish);
+        AddResult(
+            publish,
+            isUnsent ? Outcome.Refused : Outcome.Lost,
+            !Publishes(publish.Request.Function) ? OnlyPublishes
+                : isUnsent ? "not sent in time"
+                : CallResult.TimedOut
+        );
         DeliverResults();
     }
 
@@ -98,7 +97,7 @@ internal abstract class PublishingClient(ClientContext context) : IComponentClie
     {
         if (_publishesById.TryGetValue(record.Operation, out OpenPublish? publish))
         {
-            _timeouts.Stop(publish.Timer);
+            Timeouts.Stop(publish.Timer);
             Remove(publish);
             AddResult(publish, outcome, reason);
         }
@@ -109,9 +108,6 @@ internal abstract class PublishingClient(ClientContext context) : IComponentClie
 
     /// <summary>Stops waiting for a message. Returns true if the broker will definitely never have it.</summary>
     protected abstract bool Withdraw(long ticket);
-
-    /// <summary>Passes one of the producer's timers to it.</summary>
-    protected abstract void HandleTimer(ProcessTimer timer);
 
     /// <summary>Passes a broker's message to the producer.</summary>
     protected abstract void HandleMessage(Connection connection, object message);

@@ -56,7 +56,7 @@ internal sealed class RecordSender : IBatchListener
         _options = options;
         _listener = listener;
         _context = producerContext;
-        _expiryTimer = producerContext.CreateTimer("expiry");
+        _expiryTimer = producerContext.CreateTimer("expiry", ExpireBatches);
         _queues =
         [
             .. Enumerable
@@ -157,18 +157,6 @@ internal sealed class RecordSender : IBatchListener
     /// </summary>
     public bool TryHandleReset(Connection connection) =>
         _coordinator?.TryHandleReset(connection) == true || _sender.TryHandleReset(connection);
-
-    /// <summary>Handles an expired timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
-    {
-        if (ReferenceEquals(timer, _expiryTimer))
-        {
-            ExpireBatches();
-            return true;
-        }
-
-        return _coordinator?.TryExpire(timer) == true || _sender.TryExpire(timer);
-    }
 
     void IBatchListener.OnAppended(ProducerBatch batch, long offset)
     {

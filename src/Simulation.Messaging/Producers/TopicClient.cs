@@ -28,7 +28,7 @@ internal sealed class TopicClient : PublishingClient
             new ProducerOptions(),
             new ProducerContext(
                 broker => context.Connect(layout.Brokers[broker]),
-                context.CreateTimer,
+                CreateTimer,
                 context.Random,
                 context.Address.Node.Clock
             ),
@@ -58,9 +58,6 @@ internal sealed class TopicClient : PublishingClient
 
     protected override OpenWait BeginWait(KvRequest request) =>
         request.Waits.BeginCall(_self, _broker, _sender.PartitionOf(request.Key));
-
-    /// <inheritdoc/>
-    protected override void HandleTimer(ProcessTimer timer) => _ = _sender.TryExpire(timer);
 
     /// <inheritdoc/>
     protected override void HandleMessage(Connection connection, object message) =>

@@ -45,11 +45,17 @@ internal sealed class ChoreographyLayout(SagaLayout saga, LogLayout topic, Chore
     public ProcessRef GatewayOn(Node node) => Gateways.First(desk => ReferenceEquals(desk.Node, node));
 
     /// <summary>Creates a client for a step's database.</summary>
-    public TransactionCaller CreateStoreCaller(int step, ProcessRef self, CallContext callContext) =>
+    public TransactionCaller CreateStoreCaller(
+        int step,
+        ProcessRef self,
+        CallContext callContext,
+        Action<TransactionCallResult> onEnded
+    ) =>
         new(
             callContext,
             CandidateOrder.SortByProximity(self.Node.Place, self.Index, saga.Stores[step].Replicas),
-            Options.AttemptTimeout / 2
+            Options.AttemptTimeout / 2,
+            onEnded
         );
 
     /// <inheritdoc cref="SagaLayout.RecorderFor"/>

@@ -38,7 +38,7 @@ internal sealed class Orchestrator(int place, SagaLayout layout, SagaTruth truth
     protected override void OnReplicaStart()
     {
         var callContext = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
-        _delayTimers = new TimerPool<StepAttempt>(callContext, "step");
+        _delayTimers = new TimerPool<StepAttempt>(callContext, "step", BeginIfActive);
         _participants =
         [
             .. layout.Options.Steps.Select(
@@ -57,12 +57,11 @@ internal sealed class Orchestrator(int place, SagaLayout layout, SagaTruth truth
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnOwnTimer(ProcessTimer timer)
+    private void BeginIfActive(StepAttempt attempt)
     {
-        if (_delayTimers.TryTake(timer, out StepAttempt? attempt) && _activeAttempts.Contains(attempt!))
+        if (_activeAttempts.Contains(attempt))
         {
-            BeginAttempt(attempt!);
+            BeginAttempt(attempt);
         }
     }
 

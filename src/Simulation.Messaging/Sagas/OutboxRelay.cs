@@ -45,7 +45,7 @@ internal sealed class OutboxRelay : ISendListener
         _self = self;
         _context = callContext;
         _callIds = CallIdAllocator.Of(layout.World);
-        _pollTimer = callContext.CreateTimer("poll");
+        _pollTimer = callContext.CreateTimer("poll", Poll);
         long identity = ((long)self.Index << 20) | (uint)self.Incarnation;
         Sender = new RecordSender(layout.Topic, new ProducerOptions(), sender, identity, this);
         _outboxes =
@@ -54,7 +54,13 @@ internal sealed class OutboxRelay : ISendListener
                 .Range(0, layout.StepCount)
                 .Select(place =>
                     layout.Options.Outbox is not null && layout.FirstWithStoreOf(place) == place
-                        ? new Outbox(place, layout.CreateStoreCaller(place, self, callContext), _callIds)
+                        ? new Outbox(
+                            place,
+                            layout.CreateStoreCaller(place, self, callContext, end =>
+                                OnCallResult(_outboxes![place]!, end)
+                            ),
+                            _callIds
+                        )
                         : null
                 ),
         ];
@@ -115,28 +121,6 @@ internal sealed class OutboxRelay : ISendListener
         }
 
         if (outbox.Caller.TryHandle(source, reply, out TransactionCallResult end))
-        {
-            OnCallResult(outbox, end);
-        }
-
-        return true;
-    }
-
-    /// <summary>Handles an expired timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
-    {
-        if (ReferenceEquals(timer, _pollTimer))
-        {
-            Poll();
-            return true;
-        }
-
-        if (Array.Find(_outboxes, one => one?.Caller.Owns(timer) == true) is not { } outbox)
-        {
-            return Sender.TryExpire(timer);
-        }
-
-        if (outbox.Caller.TryExpire(timer, out TransactionCallResult end))
         {
             OnCallResult(outbox, end);
         }

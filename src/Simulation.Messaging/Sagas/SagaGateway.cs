@@ -76,10 +76,6 @@ internal sealed class SagaGateway(ChoreographyLayout layout) : Process
     /// <inheritdoc/>
     protected override void OnReset(Connection connection) => _ = _relay.Sender.TryHandleReset(connection);
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer) =>
-        _ = _firstStepService.TryExpire(timer) || _relay.TryExpire(timer);
-
     private void Serve(ProcessRef client, KvRequest request)
     {
         if (request.Function != KvFunction.Write)

@@ -37,7 +37,7 @@ internal sealed class StepConsumer : IMessageProcessor
         _usage = new ConsumerUsage(self, "runs-on");
         _stepIndex = stepIndex;
         _service = new StepService(layout, stepIndex, self, callContext, random, End);
-        _skipTimer = callContext.CreateTimer("passed");
+        _skipTimer = callContext.CreateTimer("passed", End);
         _onProcessed = onProcessed;
     }
 
@@ -75,18 +75,6 @@ internal sealed class StepConsumer : IMessageProcessor
         _usage.End();
         _task = null;
         _skipTimer.Cancel();
-    }
-
-    /// <inheritdoc/>
-    public bool TryExpire(ProcessTimer timer)
-    {
-        if (!ReferenceEquals(timer, _skipTimer))
-        {
-            return _service.TryExpire(timer);
-        }
-
-        End();
-        return true;
     }
 
     /// <inheritdoc/>

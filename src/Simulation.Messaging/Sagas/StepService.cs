@@ -47,8 +47,8 @@ internal sealed class StepService
         _random = random;
         _onTaskEnded = ended;
         _callIds = CallIdAllocator.Of(layout.World);
-        _caller = layout.CreateStoreCaller(stepIndex, self, callContext);
-        _retryTimers = new TimerPool<StepTask>(callContext, "step");
+        _caller = layout.CreateStoreCaller(stepIndex, self, callContext, OnCallResult);
+        _retryTimers = new TimerPool<StepTask>(callContext, "step", StartAttempt);
     }
 
     /// <summary>Starts a task triggered by an event or a client request.</summary>
@@ -75,28 +75,6 @@ internal sealed class StepService
         return true;
     }
 
-    /// <summary>Handles an expired timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
-    {
-        if (_retryTimers.TryTake(timer, out StepTask? task))
-        {
-            StartAttempt(task!);
-            return true;
-        }
-
-        if (!_caller.Owns(timer))
-        {
-            return false;
-        }
-
-        if (_caller.TryExpire(timer, out TransactionCallResult end))
-        {
-            OnCallResult(end);
-        }
-
-        return true;
-    }
-
     private void StartAttempt(StepTask task)
     {
         task.Operation = _callIds.NextTransaction();
@@ -116,7 +94,7 @@ internal sealed class StepService
         }
     }
 
-    private void OnCallResult(in TransactionCallResult end)
+    private void OnCallResult(TransactionCallResult end)
     {
         var task = (StepTask)end.State!;
         task.Writes?.Completed(

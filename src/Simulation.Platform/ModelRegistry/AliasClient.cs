@@ -36,10 +36,11 @@ internal sealed class AliasClient
         _callIds = CallIdAllocator.Of(world);
         _plantedBug = options.Planted;
         _timeout = options.StoreTimeout;
-        _caller = new KvCaller(
+        _caller = new PeerCaller(
             callContext,
             CandidateOrder.SortByProximity(self.Node.Place, self.Index, store.Replicas),
             _timeout / 4,
+            OnCallEnded,
             store.RouteFor(self, self.Index, callContext, random)
         );
     }
@@ -71,26 +72,10 @@ internal sealed class AliasClient
         {
             _caller.TryHandle(source, directions);
         }
-        else if (_caller.TryHandle(source, (KvReply)message, out KvCallResult end))
+        else
         {
-            OnCallEnded(end);
+            _caller.TryHandle(source, (KvReply)message);
         }
-    }
-
-    /// <summary>Handles a timer. Returns false if this instance does not own it.</summary>
-    public bool TryHandleTimer(ProcessTimer timer)
-    {
-        if (!_caller.Owns(timer))
-        {
-            return false;
-        }
-
-        if (_caller.TryExpire(timer, out KvCallResult end))
-        {
-            OnCallEnded(end);
-        }
-
-        return true;
     }
 
     /// <summary>A planted bug that reads and then writes, which overwrites any concurrent update.</summary>
@@ -156,7 +141,7 @@ internal sealed class AliasClient
         _caller.Begin(request, _timeout, onEnd);
     }
 
-    private void OnCallEnded(in KvCallResult end)
+    private void OnCallEnded(KvCallResult end)
     {
         int operation = end.Request.Operation;
         ((Action<KvReply?>)end.State!)(end.Reply);

@@ -53,8 +53,8 @@ internal sealed class RegistryServer(
         var callContext = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
         _aliasClient = new AliasClient(World, Address, callContext, Random, store, options);
         _monitor = new DriftMonitor(options.Drift, data, meters);
-        _trainingTimer = CreateTimer("training");
-        _aliasMoveTimer = CreateTimer("move");
+        _trainingTimer = CreateTimer("training", () => ReleaseVersion(NextRun, () => { }));
+        _aliasMoveTimer = CreateTimer("move", () => MoveAlias(options.Moves[data.AliasMoveCount]));
         foreach ((string alias, string version) in options.InitialAliases)
         {
             InitializeAlias(alias, version);
@@ -85,23 +85,6 @@ internal sealed class RegistryServer(
             default:
                 _aliasClient.OnMessage(source, message);
                 break;
-        }
-    }
-
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
-    {
-        if (ReferenceEquals(timer, _aliasMoveTimer))
-        {
-            MoveAlias(options.Moves[data.AliasMoveCount]);
-        }
-        else if (ReferenceEquals(timer, _trainingTimer))
-        {
-            ReleaseVersion(NextRun, () => { });
-        }
-        else if (!_aliasClient.TryHandleTimer(timer))
-        {
-            base.OnTimer(timer);
         }
     }
 

@@ -232,7 +232,9 @@ internal static class Redaction
     /// <summary>A secret, which is masked either everywhere or only after its label.</summary>
     private sealed record Entry(string Text, string Label, bool NeedsLabel, int Number)
     {
-        /// <summary>The secret that a parser reads from the text, or null if the text is only derived from one.</summary>
+        /// <summary>
+        /// The secret that a parser reads from the text, or null if the text is only derived from one.
+        /// </summary>
         public string? Secret { get; init; }
 
         /// <summary>Returns the length of the secret at an index, or 0 if it is not there.</summary>

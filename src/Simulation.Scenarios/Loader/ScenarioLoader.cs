@@ -254,13 +254,7 @@ public sealed class ScenarioLoader
             map.Without("params").Without("matrix").Without(ScriptReader.Key)
         );
 
-        ReferencedSecrets.ReportUnset(
-            [
-                _options.IsBesideReal ? written : written.Without(OverrideFiles.RealKey),
-                .. script is null ? [] : resolved.Select(one => one.Value).Append(map[ScriptReader.Key]!),
-            ],
-            _problems
-        );
+        ReportUnsetSecrets(written, map[ScriptReader.Key], resolved);
         written = RemovedKeys.Drop(written, _options.IsStored, _problems);
 
         // A design, a change or a parameter may have added faults.
@@ -312,6 +306,16 @@ public sealed class ScenarioLoader
             script
         );
     }
+
+    /// <summary>Only a real run uses <c>real</c>, and only a script can use a parameter that no value names.</summary>
+    private void ReportUnsetSecrets(YamlMap written, YamlNode? script, IReadOnlyList<Parameter> parameters) =>
+        ReferencedSecrets.ReportUnset(
+            [
+                _options.IsBesideReal ? written : written.Without(OverrideFiles.RealKey),
+                .. script is null ? [] : parameters.Select(one => one.Value).Append(script),
+            ],
+            _problems
+        );
 
     /// <summary>Returns a cell with the text and the files that reproduce its run.</summary>
     private ScenarioCell WithSources(

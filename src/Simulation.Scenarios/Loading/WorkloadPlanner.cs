@@ -51,7 +51,6 @@ internal static class WorkloadPlanner
             Endpoint = new EndpointContext(options.Endpoint) { Workload = options.Name },
             Consistency = RequestConsistency.Of(options.Reads, options.Writes),
             WrittenFailFast = options.WrittenFailFast,
-            RedirectBackOff = cell.Options.Drivers.Backoff,
             Start = SimTime.Zero + options.Starts,
             Stop = kind.Language == ClientLanguage.Messages ? stop - options.Drain : stop,
             DrainFrom = options.Drain > SimDuration.Zero ? stop - options.Drain : SimTime.MaxValue,

@@ -46,8 +46,9 @@ internal sealed class ActiveChecks
         _targets = new Target[balancer.Count];
         for (int index = 0; index < _targets.Length; index++)
         {
+            int checkedIndex = index;
             _targets[index] = new Target(
-                callContext.CreateTimer("check"),
+                callContext.CreateTimer("check", () => OnDue(checkedIndex)),
                 new HealthTracker(options.Fall, options.Rise)
             );
             // Stagger the checks over one interval, as HAProxy does.
@@ -55,23 +56,14 @@ internal sealed class ActiveChecks
         }
     }
 
-    /// <summary>
-    /// Sends a check that is due or fails one that timed out. Returns false if this instance does not own the
-    /// timer.
-    /// </summary>
-    public bool TryExpire(ProcessTimer timer)
+    /// <summary>Sends a check that is due, or fails one that timed out.</summary>
+    private void OnDue(int index)
     {
-        int index = Array.FindIndex(_targets, target => ReferenceEquals(target.Timer, timer));
-        if (index < 0)
-        {
-            return false;
-        }
-
         Target due = _targets[index];
         if (due.IsInFlight)
         {
             FailCheck(index);
-            return true;
+            return;
         }
 
         due.IsInFlight = true;
@@ -90,8 +82,7 @@ internal sealed class ActiveChecks
                     Value.Nil
                 )
         );
-        timer.Set(_options.Timeout ?? _options.Inter);
-        return true;
+        due.Timer.Set(_options.Timeout ?? _options.Inter);
     }
 
     /// <summary>Handles the reply to a health probe.</summary>

@@ -9,12 +9,17 @@ namespace Simulation.Services.Dependencies;
 
 /// <summary>Tracks a caller's open attempts to one component. An operation may have several.</summary>
 /// <param name="callContext">The caller's timer functions.</param>
+/// <param name="onDue">Receives an attempt whose timer has fired.</param>
 /// <param name="callee">A process of the component, or null if the caller records the waits itself.</param>
 /// <param name="route">The caller's service discovery, or null if it has none.</param>
-internal sealed class AttemptTracker(CallContext callContext, ProcessRef? callee = null, Route? route = null)
+internal sealed class AttemptTracker(
+    CallContext callContext,
+    Action<Attempt> onDue,
+    ProcessRef? callee = null,
+    Route? route = null
+)
 {
     private readonly Dictionary<int, List<Attempt>> _byOperation = [];
-    private readonly Dictionary<ProcessTimer, Attempt> _byTimer = [];
     private readonly Stack<Attempt> _attemptPool = new();
     private readonly Stack<List<Attempt>> _listPool = new();
 
@@ -25,8 +30,7 @@ internal sealed class AttemptTracker(CallContext callContext, ProcessRef? callee
     {
         if (!_attemptPool.TryPop(out Attempt? attempt))
         {
-            attempt = new Attempt(callContext.CreateTimer("call"));
-            _byTimer.Add(attempt.Timer, attempt);
+            attempt = CreateAttempt();
         }
 
         attempt.Begin(call, deadline);
@@ -67,11 +71,6 @@ internal sealed class AttemptTracker(CallContext callContext, ProcessRef? callee
             .GetValueOrDefault(job.Request.Operation)
             ?.Find(attempt => ReferenceEquals(attempt.Call!.Job, job));
 
-    /// <summary>
-    /// Finds the attempt that owns a timer. The attempt may be idle, in which case it has no request.
-    /// </summary>
-    public bool TryFind(ProcessTimer timer, out Attempt? attempt) => _byTimer.TryGetValue(timer, out attempt);
-
     /// <summary>Closes an attempt and returns it to the pool. A late reply is ignored.</summary>
     public void Close(Attempt attempt)
     {
@@ -92,6 +91,12 @@ internal sealed class AttemptTracker(CallContext callContext, ProcessRef? callee
         attempt.Call = null;
         attempt.Completion = null;
         _attemptPool.Push(attempt);
+    }
+
+    private Attempt CreateAttempt()
+    {
+        Attempt attempt = null!;
+        return attempt = new(callContext.CreateTimer("call", () => onDue(attempt)));
     }
 
     private List<Attempt> GetOrCreateList(int operation)

@@ -42,7 +42,7 @@ internal sealed class ClientDependency : IDependency
         _options = options;
         _onAttemptEnded = onAttemptEnded;
         _attempts = replica.World.Metrics.Counts(replica.ServiceName, "attempts");
-        _tracker = new AttemptTracker(replica.Line);
+        _tracker = new AttemptTracker(replica.Line, onDue: _ => { });
         _context = new ClientContext(replica.Self, OnCompleted)
         {
             Caller = replica.ServiceName,
@@ -83,12 +83,6 @@ internal sealed class ClientDependency : IDependency
     public Attempt? HandleReply(ProcessRef source, KvReply reply) => null;
 
     public Attempt? AttemptFor(Job job) => _tracker.FindByJob(job);
-
-    public bool TryExpire(ProcessTimer timer, out Attempt? ended)
-    {
-        ended = null;
-        return false;
-    }
 
     public void Abandon(Attempt attempt)
     {

@@ -50,7 +50,7 @@ internal sealed class ConnectionPool
         _store = store;
         _world = replica.World;
         _meters = new PoolMeters(_world.Metrics, replica.ServiceName, store, replica.Self.Name);
-        _timers = new TimerPool<PoolWait>(replica.Line, "pool");
+        _timers = new TimerPool<PoolWait>(replica.Line, "pool", TimeOut);
         _backlog = new BacklogTracker(replica.Self, options.Size);
         _self = replica.Self;
         _connectionsName = $"connections to {store}";
@@ -156,18 +156,11 @@ internal sealed class ConnectionPool
     /// <summary>Ends all waits of an abandoned request.</summary>
     public void Cancel(Job job) => _waits.Where(wait => wait.Job == job).ToList().ForEach(Cancel);
 
-    /// <summary>Handles a timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
+    private void TimeOut(PoolWait wait)
     {
-        if (!_timers.TryTake(timer, out PoolWait? wait))
-        {
-            return false;
-        }
-
-        Dequeue(wait!);
+        Dequeue(wait);
         _meters.Timeouts.Add();
-        wait!.OnEnded(false);
-        return true;
+        wait.OnEnded(false);
     }
 
     private void Grant(PoolWait wait)

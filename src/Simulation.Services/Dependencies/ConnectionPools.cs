@@ -1,5 +1,4 @@
 using Simulation.Components;
-using Simulation.Kernel.Nodes;
 using Simulation.Services.Jobs;
 using Simulation.Services.Options;
 
@@ -39,18 +38,4 @@ internal sealed class ConnectionPools
 
     /// <summary>Ends all waits of an abandoned request.</summary>
     public void Cancel(Job job) => _all.ForEach(pool => pool.Cancel(job));
-
-    /// <summary>Handles a timer. Returns false if no pool owns it.</summary>
-    public bool TryExpire(ProcessTimer timer)
-    {
-        foreach (ConnectionPool pool in _all)
-        {
-            if (pool.TryExpire(timer))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
 }

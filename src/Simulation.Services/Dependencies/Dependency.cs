@@ -21,7 +21,7 @@ namespace Simulation.Services.Dependencies;
 /// <param name="failureThreshold">The wait after which an abandoned attempt counts as a failure of its
 /// replica.</param>
 /// <param name="attempts">Counts attempts.</param>
-/// <param name="route">The caller's service discovery.</param>
+/// <param name="onTimedOut">Receives an attempt that ended without a reply, and must free it.</param>
 internal sealed class Dependency(
     CallContext callContext,
     LoadBalancer balancer,
@@ -29,12 +29,12 @@ internal sealed class Dependency(
     SimDuration attemptTimeout,
     SimDuration failureThreshold,
     CountSeries attempts,
-    Route route
-) : IDependency
+    Action<Attempt> onTimedOut
+) : Caller<Attempt>(callContext, routing.Selector), IDependency
 {
-    private readonly AttemptTracker _tracker = new(callContext, balancer.ReplicaAt(0), route);
-    private readonly Queue<Attempt> _unresolvedAttempts = new();
     private readonly Reconnection _reconnection = new(callContext, balancer);
+
+    private AttemptTracker Tracker => field ??= new(Context, OnDue, balancer.ReplicaAt(0), Route);
 
     /// <summary>Whether requests carry the time left until their deadline.</summary>
     public bool PropagatesDeadline { get; init; }
@@ -79,43 +79,24 @@ internal sealed class Dependency(
 
     /// <summary>Returns whether a replica can be addressed by its index.</summary>
     public bool IsAddressable(int index) =>
-        route.DiscoveredReplicas is not { Count: 0 } && balancer.IsDiscovered(index);
+        Route.DiscoveredReplicas is not { Count: 0 } && balancer.IsDiscovered(index);
 
     /// <summary>Sends a request to a replica.</summary>
     public Attempt Begin(Call call)
     {
-        Attempt attempt = _tracker.Open(call, callContext.Monotonic + (call.Timeout ?? attemptTimeout));
+        Attempt attempt = Tracker.Open(call, Now + (call.Timeout ?? attemptTimeout));
         attempt.Request = routing.IsDriver ? call.Request.ForStore() : call.Request;
         attempts.Add();
-        if ((Mesh?.BeginCall() ?? (route.HasNoEndpoints ? Route.NoEndpoints : null)) is { } refusal)
+        if ((Mesh?.BeginCall() ?? (Route.HasNoEndpoints ? Route.NoEndpoints : null)) is { } refusal)
         {
             attempt.Refuse(refusal);
         }
-        else if (route.IsFresh)
-        {
-            SendAttempt(attempt, routing.PickFirstReplica(attempt));
-        }
         else
         {
-            attempt.Timer.Set(call.Timeout ?? attemptTimeout);
-            _unresolvedAttempts.Enqueue(attempt);
-            route.Resolve();
+            Dispatch(attempt);
         }
 
         return attempt;
-    }
-
-    /// <summary>Handles a routing update. Returns false if it is not for this dependency.</summary>
-    public bool TryHandle(ProcessRef source, IRoutingUpdate directions)
-    {
-        if (!route.TryHandle(source, directions))
-        {
-            return false;
-        }
-
-        routing.Refresh();
-        SendUnresolved();
-        return true;
     }
 
     /// <summary>
@@ -141,20 +122,20 @@ internal sealed class Dependency(
     /// </summary>
     public Attempt? HandleReply(ProcessRef source, KvReply reply)
     {
-        if (!_tracker.IsOpen(reply.Operation))
+        if (!Tracker.IsOpen(reply.Operation))
         {
             _ = HealthChecks?.TryHandleReply(balancer.IndexOf(source), reply);
             return null;
         }
 
-        Attempt? attempt = _tracker.Find(source, reply);
+        Attempt? attempt = Tracker.Find(source, reply);
         if (
             RepliesFromAnyReplica
             && reply is { Status: KvStatus.Done or KvStatus.Mismatch } or { Reason: KvReply.NotAnInteger }
             && balancer.IndexOf(source) >= 0
         )
         {
-            attempt ??= _tracker.Find(source: null, reply);
+            attempt ??= Tracker.Find(source: null, reply);
         }
 
         if (attempt is null)
@@ -166,7 +147,8 @@ internal sealed class Dependency(
         reply = routing.Selector.OnReply(attempt, source, reply);
         if (routing.IsRedirect(attempt, reply))
         {
-            FollowRedirect(attempt, routing.PickRedirectTarget(attempt, reply));
+            balancer.EndRequest(attempt.ReplicaIndex);
+            FollowRedirect(attempt, attempt.LastTarget!, reply.Target, reply.Hint, reply.RedirectError);
             return null;
         }
 
@@ -186,7 +168,7 @@ internal sealed class Dependency(
             OnConnectFailure?.Invoke();
         }
 
-        balancer.RecordLatency(attempt.ReplicaIndex, callContext.Monotonic - attempt.SentAt);
+        balancer.RecordLatency(attempt.ReplicaIndex, Now - attempt.SentAt);
         if (Mesh is not null)
         {
             if (!Mesh.OnReply(attempt, reply))
@@ -203,64 +185,36 @@ internal sealed class Dependency(
     }
 
     /// <summary>Returns an open attempt for a request, or null if there is none.</summary>
-    public Attempt? AttemptFor(Job job) => _tracker.FindByJob(job);
+    public Attempt? AttemptFor(Job job) => Tracker.FindByJob(job);
 
-    /// <summary>Handles a timer. Returns false if this instance does not own it.</summary>
-    /// <param name="ended">The attempt that ended, which the caller must free, or null.</param>
-    public bool TryExpire(ProcessTimer timer, out Attempt? ended)
+    public override void OnDue(Attempt call)
     {
-        ended = null;
-        if (route.Owns(timer))
+        if (call.IsDenied)
         {
-            if (route.OnLookupTimeout())
-            {
-                SendUnresolved();
-            }
-
-            return true;
+            onTimedOut(call);
         }
-
-        if (HealthChecks?.TryExpire(timer) == true || _reconnection.TryExpire(timer))
+        else if (call is { IsWaiting: true, TimerFailure: not null })
         {
-            return true;
-        }
-
-        if (!_tracker.TryFind(timer, out Attempt? attempt) || attempt!.Request is null)
-        {
-            return attempt is not null;
-        }
-
-        if (attempt.IsDenied)
-        {
-            ended = attempt;
-        }
-        else if (attempt is { IsWaiting: true, TimerFailure: not null })
-        {
-            ended = Mesh!.OnTimeout(attempt) ? null : attempt;
+            bool goesOn = Mesh!.OnTimeout(call);
             SendPending();
-        }
-        else if (attempt.Expire(callContext.Monotonic) != CallStep.AskAgain)
-        {
-            // This also applies if the clock jumped backwards. The attempt has used its full timeout and may
-            // still take effect.
-            RecordNoReply(attempt);
-            ended = attempt;
+            if (!goesOn)
+            {
+                onTimedOut(call);
+            }
         }
         else
         {
-            SendAttempt(attempt, routing.PickNextReplica(attempt));
+            base.OnDue(call);
         }
-
-        return true;
     }
 
     /// <summary>Abandons an unanswered attempt, so that the next one goes to another replica.</summary>
     public void Abandon(Attempt attempt)
     {
-        RecordNoReply(attempt);
+        OnNoReply(attempt);
         if (attempt.IsWaiting && attempt.AttemptId is { } number)
         {
-            callContext.Send(attempt.LastTarget!, new Cancel(number));
+            Context.Send(attempt.LastTarget!, new Cancel(number));
         }
 
         Free(attempt);
@@ -275,7 +229,7 @@ internal sealed class Dependency(
         }
 
         Mesh?.EndCall(attempt);
-        _tracker.Close(attempt);
+        Tracker.Close(attempt);
         SendPending();
     }
 
@@ -310,32 +264,44 @@ internal sealed class Dependency(
     /// <summary>
     /// Counts an unanswered attempt as a failure of its replica, unless it only lost to a faster attempt.
     /// </summary>
-    private void RecordNoReply(Attempt attempt)
+    protected override void OnNoReply(Attempt call)
     {
-        if (!attempt.IsWaiting)
+        if (!call.IsWaiting)
         {
             return;
         }
 
-        routing.OnNoReply(attempt);
-        balancer.RecordLatency(attempt.ReplicaIndex, callContext.Monotonic - attempt.SentAt);
-        if (callContext.Monotonic - attempt.SentAt >= (attempt.Call!.Timeout ?? failureThreshold))
+        routing.OnNoReply(call);
+        balancer.RecordLatency(call.ReplicaIndex, Now - call.SentAt);
+        if (Now - call.SentAt >= (call.Call!.Timeout ?? failureThreshold))
         {
-            balancer.RecordFailure(attempt.ReplicaIndex);
+            balancer.RecordFailure(call.ReplicaIndex);
         }
     }
 
-    private void SendUnresolved()
+    protected override ProcessRef PickFirst(Attempt call) => routing.PickFirstReplica(call);
+
+    protected override ProcessRef PickNext(Attempt call) => routing.PickNextReplica(call);
+
+    protected override void OnRouteChanged() => routing.Refresh();
+
+    protected override RefusalRule RuleFor(Attempt call, bool isRefusal) =>
+        call.Call!.FailsFast ? RefusalRule.TryOthers : RefusalRule.Wait;
+
+    protected override void Fail(Attempt call, string reason) =>
+        Reject(call, call.LastTarget!, "no replica accepts the request");
+
+    protected override void Reject(Attempt call, ProcessRef replica, string reason)
     {
-        while (_unresolvedAttempts.TryDequeue(out Attempt? attempt))
+        if (call.IsWaiting)
         {
-            // An abandoned attempt may have been reused for another call and queued again.
-            if (attempt.IsUnresolved)
-            {
-                SendAttempt(attempt, routing.PickFirstReplica(attempt));
-            }
+            _ = call.Pause(Now, SimDuration.Zero);
         }
+
+        call.Refuse(reason);
     }
+
+    protected override void GiveUp(Attempt call) => onTimedOut(call);
 
     /// <summary>
     /// Moves an attempt from a draining or unconnected replica to another one. Returns false if there is none.
@@ -361,71 +327,47 @@ internal sealed class Dependency(
         return true;
     }
 
-    private void SendAttempt(Attempt attempt, ProcessRef replica)
+    protected override void Transmit(Attempt call, ProcessRef replica)
     {
-        if (attempt.Plan is { IsEmpty: true })
-        {
-            attempt.Refuse(TokenAwarePolicy.NoNode);
-            return;
-        }
-
         // A replica that joined its store later is counted under the previously contacted replica's index.
-        int index = balancer.IndexOf(replica) is >= 0 and var known ? known : attempt.ReplicaIndex;
-        attempt.SentAt = callContext.Monotonic;
-        attempt.ReplicaIndex = index;
-        if (Mesh?.TryConnect(attempt, replica) == false)
+        int index = balancer.IndexOf(replica) is >= 0 and var known ? known : call.ReplicaIndex;
+        call.SentAt = Now;
+        call.ReplicaIndex = index;
+        if (Mesh?.TryConnect(call, replica) == false)
         {
             return;
         }
 
         balancer.BeginRequest(index);
         HealthChecks?.OnRequest(index);
-        SimDuration wait = attempt.StartAttempt(
+        SimDuration wait = call.StartAttempt(
             replica,
-            callContext.Monotonic,
-            Mesh?.BeginTry(attempt, replica) ?? attempt.TimeRemaining(callContext.Monotonic)
+            Now,
+            Mesh?.BeginTry(call, replica) ?? call.TimeRemaining(Now)
         );
-        KvRequest sent = routing.Selector.OnSending(replica, attempt.Request!);
+        KvRequest sent = routing.Selector.OnSending(replica, call.Request!);
         if (PropagatesDeadline)
         {
-            attempt.AttemptId = CallIds?.Next();
+            call.AttemptId = CallIds?.Next();
             sent = sent with
             {
-                TimeLeft = sent.LimitTimeout(wait, callContext.Monotonic),
-                Attempt = attempt.AttemptId,
+                TimeLeft = sent.LimitTimeout(wait, Now),
+                Attempt = call.AttemptId,
                 Deadline = null,
             };
         }
 
-        if (attempt.Call!.Job.Span is { } span)
+        if (call.Call!.Job.Span is { } span)
         {
             sent = sent with { };
-            attempt.Span = span.StartClientSpan(replica.Name, sent);
+            call.Span = span.StartClientSpan(replica.Name, sent);
         }
 
-        if (attempt.TimerFailure != FailureKind.ConnectFailure)
+        if (call.TimerFailure != FailureKind.ConnectFailure)
         {
-            callContext.Send(replica, sent);
+            Context.Send(replica, sent);
         }
 
-        attempt.Timer.Set(wait);
-    }
-
-    private void FollowRedirect(Attempt attempt, ProcessRef? target)
-    {
-        balancer.EndRequest(attempt.ReplicaIndex);
-        attempt.RecordReply();
-        if (attempt.Redirect(attempt.LastTarget!, target, balancer.Count) == CallStep.AskNamed)
-        {
-            SendAttempt(attempt, target!);
-            return;
-        }
-
-        SimDuration backoff = attempt.Call!.FailsFast ? SimDuration.Zero : callContext.Hosts.Options.Backoff;
-        attempt.Timer.Set(attempt.BackOff(callContext.Monotonic, backoff, !callContext.Hosts.AreAllUp));
-        if (attempt.Call.FailsFast && attempt.RedirectCount >= balancer.Count)
-        {
-            attempt.Refuse("no replica accepts the request");
-        }
+        call.Timer.Set(wait);
     }
 }

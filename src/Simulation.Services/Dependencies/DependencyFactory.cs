@@ -5,6 +5,7 @@ using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
+using Simulation.Services.Jobs;
 using Simulation.Services.Mesh.Sidecars;
 using Simulation.Services.Options;
 using Simulation.Services.Rpc;
@@ -17,13 +18,15 @@ namespace Simulation.Services.Dependencies;
 /// <param name="address">The replica.</param>
 /// <param name="number">The replica's index.</param>
 /// <param name="random">The replica's random stream.</param>
+/// <param name="onTimedOut">Receives an attempt that ended without a reply, and must free it.</param>
 internal sealed class DependencyFactory(
     World world,
     string name,
     ServiceOptions options,
     ProcessRef address,
     int number,
-    RandomStream random
+    RandomStream random,
+    Action<Attempt> onTimedOut
 )
 {
     /// <summary>The event of a replica that the health checks eject.</summary>
@@ -61,7 +64,8 @@ internal sealed class DependencyFactory(
                 options.CallTimeout,
                 attempts,
                 component.RouteFor(address, number, callContext, random),
-                CallIdAllocator.Of(world)
+                CallIdAllocator.Of(world),
+                onTimedOut
             );
         }
 
@@ -104,7 +108,7 @@ internal sealed class DependencyFactory(
             options.CallTimeout,
             options.WrittenAttemptTimeout ?? options.CallTimeout,
             attempts,
-            route
+            onTimedOut
         )
         {
             PropagatesDeadline = propagatesDeadline,

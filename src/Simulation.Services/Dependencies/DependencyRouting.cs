@@ -134,10 +134,6 @@ internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector s
         reply.Status == KvStatus.Redirect
         || (IsDriver && reply.Hint?.Cause == RedirectCause.Unreachable && attempt.Call!.ReplicaIndex is null);
 
-    /// <summary>Learns from a redirect, and returns the replica to try now, or null to back off first.</summary>
-    public ProcessRef? PickRedirectTarget(Attempt attempt, KvReply reply) =>
-        selector.Redirect(attempt, attempt.LastTarget!, reply.Target, reply.Hint);
-
     /// <summary>Records that the replica of an attempt answered it.</summary>
     public void OnServed(Attempt attempt, KvReply reply)
     {

@@ -37,10 +37,6 @@ internal interface IDependency
     /// <summary>Returns an open attempt for a request, or null if there is none.</summary>
     Attempt? AttemptFor(Job job);
 
-    /// <summary>Handles a timer. Returns false if this instance does not own it.</summary>
-    /// <param name="ended">The attempt that ended, which the caller must free, or null.</param>
-    bool TryExpire(ProcessTimer timer, out Attempt? ended);
-
     /// <summary>Abandons an unanswered attempt, so that the next one goes to another replica.</summary>
     void Abandon(Attempt attempt);
 

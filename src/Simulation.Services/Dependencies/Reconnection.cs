@@ -21,7 +21,7 @@ internal sealed class Reconnection(CallContext callContext, LoadBalancer balance
     /// <summary>Starts probing after a replica was removed.</summary>
     public void Begin()
     {
-        _timer ??= callContext.CreateTimer("reconnect");
+        _timer ??= callContext.CreateTimer("reconnect", Probe);
         if (!_timer.IsSet)
         {
             _timer.Set(ProbeInterval);
@@ -37,17 +37,9 @@ internal sealed class Reconnection(CallContext callContext, LoadBalancer balance
         }
     }
 
-    /// <summary>
-    /// Probes all removed replicas, and repeats while there are any. Returns false if this instance does not
-    /// own the timer.
-    /// </summary>
-    public bool TryExpire(ProcessTimer timer)
+    /// <summary>Probes all removed replicas, and repeats while there are any.</summary>
+    private void Probe()
     {
-        if (!ReferenceEquals(timer, _timer))
-        {
-            return false;
-        }
-
         bool isAnyGone = false;
         for (int index = 0; index < balancer.Count; index++)
         {
@@ -60,9 +52,7 @@ internal sealed class Reconnection(CallContext callContext, LoadBalancer balance
 
         if (isAnyGone)
         {
-            _timer.Set(ProbeInterval);
+            _timer!.Set(ProbeInterval);
         }
-
-        return true;
     }
 }

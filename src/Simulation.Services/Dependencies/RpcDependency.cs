@@ -41,7 +41,8 @@ internal sealed class RpcDependency : IDependency, IRpcCaller
         SimDuration callTimeout,
         CountSeries attempts,
         Route route,
-        CallIdAllocator callIds
+        CallIdAllocator callIds,
+        Action<Attempt> onTimedOut
     )
     {
         _callContext = tools.Line;
@@ -50,7 +51,8 @@ internal sealed class RpcDependency : IDependency, IRpcCaller
         _route = route;
         _watchesEndpoints = options.Resolver == RpcResolver.Xds;
         _callIds = callIds;
-        _tracker = new AttemptTracker(_callContext, replicas[0], route);
+        _tracker = new AttemptTracker(_callContext, onTimedOut, replicas[0], route);
+        route.WhenLookupFails(StartUnresolved);
         _resolver = new RpcNameResolver(replicas, route, options.Resolver, _callContext.Clock);
         _channel = new RpcChannel(tools, options, _resolver, this);
         ReplicaCount = replicas.Length;
@@ -146,29 +148,6 @@ internal sealed class RpcDependency : IDependency, IRpcCaller
 
     /// <inheritdoc/>
     public Attempt? AttemptFor(Job job) => _tracker.FindByJob(job);
-
-    /// <inheritdoc/>
-    public bool TryExpire(ProcessTimer timer, out Attempt? ended)
-    {
-        ended = null;
-        if (_route.Owns(timer))
-        {
-            if (_route.OnLookupTimeout())
-            {
-                StartUnresolved();
-            }
-
-            return true;
-        }
-
-        if (_tracker.TryFind(timer, out Attempt? attempt))
-        {
-            ended = attempt!.Request is null ? null : attempt;
-            return true;
-        }
-
-        return _channel.TryExpire(timer);
-    }
 
     /// <inheritdoc/>
     public void Abandon(Attempt attempt)

@@ -236,38 +236,17 @@ internal sealed class ServiceCalls
         }
     }
 
-    /// <summary>Handles a timer, and ignores it if this instance does not own it.</summary>
-    public void OnTimer(ProcessTimer timer)
-    {
-        if (_meshRules?.TryExpire(timer) == true || Pools?.TryExpire(timer) == true)
-        {
-            return;
-        }
-
-        foreach (IDependency dependency in _dependencies)
-        {
-            if (dependency.TryExpire(timer, out Attempt? ended))
-            {
-                if (ended is not null)
+    private void OnTimedOut(Attempt attempt) =>
+        CompleteAttempt(
+            _dependencies[attempt.Call!.Dependency],
+            attempt,
+            attempt.DefiniteFailureReason is { } reason
+                ? KvReply.Refused(attempt.Request!.Operation, reason) with
                 {
-                    string? definiteFailure = ended.DefiniteFailureReason;
-                    int operation = ended.Request!.Operation;
-                    CompleteAttempt(
-                        dependency,
-                        ended,
-                        definiteFailure is null
-                            ? null
-                            : KvReply.Refused(operation, definiteFailure) with
-                            {
-                                Failure = FailureKind.Unavailable,
-                            }
-                    );
+                    Failure = FailureKind.Unavailable,
                 }
-
-                return;
-            }
-        }
-    }
+                : null
+        );
 
     private void CreateDependencies(
         IReadOnlyList<Component> components,
@@ -283,7 +262,8 @@ internal sealed class ServiceCalls
             _options,
             _context.Self,
             _context.Number,
-            _context.Random
+            _context.Random,
+            OnTimedOut
         );
         foreach (Component component in components)
         {
@@ -295,7 +275,8 @@ internal sealed class ServiceCalls
                         sidecar,
                         _context.Line,
                         _options.CallTimeout,
-                        CallIdAllocator.Of(world)
+                        CallIdAllocator.Of(world),
+                        OnTimedOut
                     )
                 : caller.Create(component, _context.Line, attempts, _context.Announce, _context.Rpc, rules)
             );

@@ -15,14 +15,16 @@ namespace Simulation.Services.Dependencies;
 /// <param name="callContext">The replica's timer functions.</param>
 /// <param name="callTimeout">The call timeout.</param>
 /// <param name="numbers">The source of the IDs that identify calls to the sidecar.</param>
+/// <param name="onTimedOut">Receives an attempt that ended without a reply, and must free it.</param>
 internal sealed class SidecarDependency(
     SidecarSlot sidecar,
     CallContext callContext,
     SimDuration callTimeout,
-    CallIdAllocator numbers
+    CallIdAllocator numbers,
+    Action<Attempt> onTimedOut
 ) : IDependency
 {
-    private readonly AttemptTracker _tracker = new(callContext, sidecar.Proxy);
+    private readonly AttemptTracker _tracker = new(callContext, onTimedOut, sidecar.Proxy);
     private readonly Dictionary<int, Attempt> _pendingAttempts = [];
 
     /// <inheritdoc/>
@@ -92,9 +94,6 @@ internal sealed class SidecarDependency(
 
     /// <inheritdoc/>
     public Attempt? AttemptFor(Job job) => _tracker.FindByJob(job);
-
-    /// <inheritdoc/>
-    public bool TryExpire(ProcessTimer timer, out Attempt? ended) => _tracker.TryFind(timer, out ended);
 
     /// <inheritdoc/>
     public void Abandon(Attempt attempt)

@@ -68,7 +68,8 @@ internal sealed class SidecarProxy(
             options,
             replica.Self,
             replica.Number,
-            Random
+            Random,
+            OnTimedOut
         );
         CountSeries attempts = World.Metrics.Counts(replica.ServiceName, "attempts");
         _upstreams =
@@ -141,31 +142,16 @@ internal sealed class SidecarProxy(
     /// <inheritdoc/>
     protected override void OnReset(Connection connection) => _meshRules.Reset();
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
-    {
-        if (_meshRules.TryExpire(timer))
-        {
-            return;
-        }
-
-        foreach (IDependency? upstream in _upstreams)
-        {
-            if (upstream is not null && upstream.TryExpire(timer, out Attempt? ended) && ended is not null)
-            {
-                KvStatus status = ended.DefiniteFailureReason is null ? KvStatus.Unknown : KvStatus.Refused;
-                EndCall(
-                    ended,
-                    KvReply.To(
-                        ended.Request!,
-                        status,
-                        ended.DefiniteFailureReason ?? "timed out",
-                        FailureKind.Unavailable
-                    )
-                );
-            }
-        }
-    }
+    private void OnTimedOut(Attempt attempt) =>
+        EndCall(
+            attempt,
+            KvReply.To(
+                attempt.Request!,
+                attempt.DefiniteFailureReason is null ? KvStatus.Unknown : KvStatus.Refused,
+                attempt.DefiniteFailureReason ?? "timed out",
+                FailureKind.Unavailable
+            )
+        );
 
     private static KvReply ConnectionRefused(KvRequest request) =>
         KvReply.To(request, KvStatus.Refused, "connection refused", FailureKind.ConnectFailure);

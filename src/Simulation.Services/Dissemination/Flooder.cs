@@ -30,7 +30,7 @@ internal sealed class Flooder(
     /// <inheritdoc/>
     protected override void OnRecovered(IReadOnlyList<Element> recovered)
     {
-        _resendTimer = CreateTimer("repeat");
+        _resendTimer = CreateTimer("repeat", Resend);
         if (options.Acknowledged && recovered.Count > 0)
         {
             Spread([.. recovered], source: null);
@@ -72,8 +72,7 @@ internal sealed class Flooder(
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
+    private void Resend()
     {
         bool isOpen = false;
         foreach (ProcessRef neighbour in neighbours.Select(index => peers[index]))

@@ -29,7 +29,7 @@ internal sealed class RumorMonger(
 
     /// <inheritdoc/>
     protected override void OnRecovered(IReadOnlyList<Element> recovered) =>
-        _gossipTimer = CreateTimer("contact");
+        _gossipTimer = CreateTimer("contact", Gossip);
 
     /// <inheritdoc/>
     protected override void Spread(Element[] added, ProcessRef? source)
@@ -62,8 +62,7 @@ internal sealed class RumorMonger(
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
+    private void Gossip()
     {
         if (_hotRumors.Count == 0)
         {

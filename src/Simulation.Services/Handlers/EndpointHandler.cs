@@ -1,7 +1,6 @@
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Metrics;
-using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Services.Dependencies;
@@ -69,8 +68,6 @@ internal sealed class EndpointHandler : RequestHandler
         RequestOf(job).Endpoint.Options.ServiceTime ?? base.ServiceTimeOf(job);
 
     public override void CancelCalls(Job job) => _stepCalls.Cancel(RequestOf(job));
-
-    public override void OnTimer(ProcessTimer timer) => _stepCalls.OnTimer(timer);
 
     public override SampleSeries LatencyOf(Job job) => RequestOf(job).Endpoint.Meters.Latency;
 

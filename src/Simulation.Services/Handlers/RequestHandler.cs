@@ -2,7 +2,6 @@ using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Metrics;
-using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
@@ -76,9 +75,6 @@ internal abstract class RequestHandler(
 
     /// <summary>Cancels the calls that an abandoned request waits for.</summary>
     public virtual void CancelCalls(Job job) => Calls.CancelCalls(job);
-
-    /// <summary>Handles a timer, and ignores it if neither this instance nor <see cref="Calls"/> owns it.</summary>
-    public virtual void OnTimer(ProcessTimer timer) => Calls.OnTimer(timer);
 
     /// <summary>Returns the series for a request's response time.</summary>
     public abstract SampleSeries LatencyOf(Job job);

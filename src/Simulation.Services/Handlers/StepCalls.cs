@@ -35,7 +35,7 @@ internal sealed class StepCalls
         _options = options with { Policy = null };
         _components = components;
         _callIds = CallIdAllocator.Of(replica.World);
-        _timers = new TimerPool<Action>(replica.Line, "step");
+        _timers = new TimerPool<Action>(replica.Line, "step", action => action());
         Calls = new ServiceCalls(replica, _options, components, OnAttemptsEnded);
         _indexes = components
             .Index()
@@ -67,19 +67,6 @@ internal sealed class StepCalls
 
     /// <summary>Runs an action after a delay, unless the replica stops first.</summary>
     public void After(SimDuration delay, Action action) => _timers.Start(action, delay);
-
-    /// <summary>Handles a timer, and ignores it if neither this instance nor <see cref="Calls"/> owns it.</summary>
-    public void OnTimer(ProcessTimer timer)
-    {
-        if (_timers.TryTake(timer, out Action? action))
-        {
-            action!();
-        }
-        else
-        {
-            Calls.OnTimer(timer);
-        }
-    }
 
     /// <summary>Starts the call of a step. The callback receives the reason for a failure, or null.</summary>
     public void Begin(StepOptions step, StepScope scope, Action<string?> onEnded) =>

@@ -12,10 +12,8 @@ namespace Simulation.Services.Jobs;
 
 /// <summary>One request from a service replica to a replica of a dependency. Instances are pooled.</summary>
 /// <param name="timer">The timer for timeouts and back-off.</param>
-internal sealed class Attempt(ProcessTimer timer) : RoutedCall, IRpcCall
+internal sealed class Attempt(ProcessTimer timer) : RoutedCall(timer), IRpcCall
 {
-    public ProcessTimer Timer => timer;
-
     /// <summary>The request, or null while the attempt is in the pool.</summary>
     public KvRequest? Request { get; set; }
 
@@ -101,7 +99,7 @@ internal sealed class Attempt(ProcessTimer timer) : RoutedCall, IRpcCall
     {
         BlockedReason = reason;
         IsDenied = true;
-        timer.Set(SimDuration.Zero);
+        Timer.Set(SimDuration.Zero);
     }
 
     /// <summary>
@@ -140,7 +138,7 @@ internal sealed class Attempt(ProcessTimer timer) : RoutedCall, IRpcCall
         (TriedReplicas ??= []).Add(ReplicaIndex);
         MayHaveTakenEffect |= isIndeterminate && !IsRead;
         BlockedReason = reason;
-        timer.Set(Pause(now, pause));
+        Timer.Set(Pause(now, pause));
     }
 
     /// <summary>

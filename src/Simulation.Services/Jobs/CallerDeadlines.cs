@@ -12,11 +12,12 @@ namespace Simulation.Services.Jobs;
 /// <remarks>
 /// Source: gRPC, "Deadlines" and "Cancellation". A request carries its remaining time as <c>grpc-timeout</c>.
 /// </remarks>
-internal sealed class CallerDeadlines(CallContext callContext, CountSeries cancelled)
+/// <param name="onExpired">Receives a request whose deadline has passed.</param>
+internal sealed class CallerDeadlines(CallContext callContext, CountSeries cancelled, Action<Job> onExpired)
 {
     private const string TimerName = "deadline";
 
-    private readonly Dictionary<ProcessTimer, DeadlineWatch> _watchesByTimer = [];
+    private readonly List<DeadlineWatch> _watches = [];
     private DeadlineWatch? _firstIdleWatch;
 
     /// <summary>Created on the first cancellation, which most replicas never receive.</summary>
@@ -32,8 +33,7 @@ internal sealed class CallerDeadlines(CallContext callContext, CountSeries cance
 
         if (_firstIdleWatch is not { } watch)
         {
-            watch = new DeadlineWatch(callContext.CreateTimer(TimerName));
-            _watchesByTimer.Add(watch.Timer, watch);
+            _watches.Add(watch = CreateWatch());
         }
 
         _firstIdleWatch = watch.NextIdle;
@@ -64,13 +64,11 @@ internal sealed class CallerDeadlines(CallContext callContext, CountSeries cance
         }
     }
 
-    /// <summary>
-    /// Returns the request whose deadline expired, or null if this instance does not own the timer.
-    /// </summary>
-    public Job? TakeAbandoned(ProcessTimer timer) =>
-        timer.Name == TimerName && _watchesByTimer.TryGetValue(timer, out DeadlineWatch? watch)
-            ? Abandon(watch.Job!)
-            : null;
+    private DeadlineWatch CreateWatch()
+    {
+        DeadlineWatch watch = null!;
+        return watch = new(callContext.CreateTimer(TimerName, () => onExpired(Abandon(watch.Job!))));
+    }
 
     /// <summary>Returns the request that a caller cancelled, or null if it has already completed.</summary>
     public Job? TakeAbandoned(Cancel cancel) =>
@@ -97,8 +95,8 @@ internal sealed class CallerDeadlines(CallContext callContext, CountSeries cance
     }
 
     private Dictionary<int, Job> GetJobsByAttempt() =>
-        _jobsByAttempt ??= _watchesByTimer
-            .Values.Select(watch => watch.Job)
+        _jobsByAttempt ??= _watches
+            .Select(watch => watch.Job)
             .OfType<Job>()
             .Where(job => job.AttemptId is not null)
             .OrderByDescending(job => job.ArrivedAt)

@@ -41,8 +41,8 @@ internal sealed class SwimMember(
     protected override void OnStart()
     {
         TakeRole("member");
-        _periodTimer = CreateTimer("period");
-        _probeTimer = CreateTimer("probe timeout");
+        _periodTimer = CreateTimer("period", BeginPeriod);
+        _probeTimer = CreateTimer("probe timeout", ProbeIndirectly);
         var incarnation = new MemberUpdate(
             selfIndex,
             MemberState.Alive,
@@ -85,15 +85,8 @@ internal sealed class SwimMember(
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
+    private void BeginPeriod()
     {
-        if (ReferenceEquals(timer, _probeTimer))
-        {
-            ProbeIndirectly();
-            return;
-        }
-
         _periodTimer.Set(options.Period);
         EndProbe();
         foreach (

@@ -83,10 +83,10 @@ internal sealed class NameServer(int number, string name, NameService service, C
         _checkCount = World.Metrics.Counts(name, "checks");
         _failedCheckCount = World.Metrics.Counts(name, "failed-checks");
         _healthChangeCount = World.Metrics.Counts(name, "health-changes");
-        _checkTimer = CreateTimer("check");
-        _checkTimeoutTimer = CreateTimer("deadline");
-        _holdDownTimer = CreateTimer("hold-down");
-        _convergenceTimer = CreateTimer("converged");
+        _checkTimer = CreateTimer("check", CheckHealth);
+        _checkTimeoutTimer = CreateTimer("deadline", FailPendingChecks);
+        _holdDownTimer = CreateTimer("hold-down", UpdateRouting);
+        _convergenceTimer = CreateTimer("converged", PushRoutes);
         service.RecordActiveEndpoint(number, _selector.Current.Name);
         _checkTimer.Set(new SimDuration(1 + Random.NextBelow(Options.Health.Every.Nanoseconds)));
     }
@@ -112,39 +112,23 @@ internal sealed class NameServer(int number, string name, NameService service, C
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
+    private void CheckHealth()
     {
-        if (ReferenceEquals(timer, _checkTimer))
-        {
-            // If the timeout equals the interval, the previous checks expire now.
-            FailPendingChecks();
-            StartHealthChecks();
-            if (_isPostponed)
-            {
-                UpdateRouting();
-            }
-
-            if (!_convergenceTimer.IsSet)
-            {
-                PushRoutes();
-            }
-
-            _checkTimer.Set(Options.Health.Every);
-            _checkTimeoutTimer.Set(Options.Health.Timeout);
-        }
-        else if (ReferenceEquals(timer, _checkTimeoutTimer))
-        {
-            FailPendingChecks();
-        }
-        else if (ReferenceEquals(timer, _holdDownTimer))
+        // If the timeout equals the interval, the previous checks expire now.
+        FailPendingChecks();
+        StartHealthChecks();
+        if (_isPostponed)
         {
             UpdateRouting();
         }
-        else
+
+        if (!_convergenceTimer.IsSet)
         {
             PushRoutes();
         }
+
+        _checkTimer.Set(Options.Health.Every);
+        _checkTimeoutTimer.Set(Options.Health.Timeout);
     }
 
     private bool IsGood(KvReply reply) =>

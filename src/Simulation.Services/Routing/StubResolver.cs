@@ -21,6 +21,7 @@ internal sealed class StubResolver : Route
     private readonly RouteClient _client;
     private readonly ProcessTimer _timer;
     private readonly bool _ignoresTtl;
+    private Action? _proceed;
     private DnsAnswer? _cachedAnswer;
     private SimTime _expiresAt = SimTime.Zero;
     private SimTime _answeredAt;
@@ -36,7 +37,7 @@ internal sealed class StubResolver : Route
     {
         _service = service;
         _client = client;
-        _timer = client.Line.CreateTimer("dns");
+        _timer = client.Line.CreateTimer("dns", OnLookupTimeout);
         _ignoresTtl = service.Options.IgnoreTtl.Happens(client.Random);
     }
 
@@ -57,7 +58,7 @@ internal sealed class StubResolver : Route
     public override int Version => _version;
 
     /// <inheritdoc/>
-    public override bool Owns(ProcessTimer timer) => ReferenceEquals(timer, _timer);
+    public override void WhenLookupFails(Action proceed) => _proceed = proceed;
 
     /// <inheritdoc/>
     public override void Resolve()
@@ -86,8 +87,7 @@ internal sealed class StubResolver : Route
         return true;
     }
 
-    /// <inheritdoc/>
-    public override bool OnLookupTimeout()
+    private void OnLookupTimeout()
     {
         _attemptCount++;
         bool isStale =
@@ -97,12 +97,12 @@ internal sealed class StubResolver : Route
         if (!isStale)
         {
             SendQuery();
-            return false;
+            return;
         }
 
         // RFC 8767, section 5: serve a stale answer for 30 seconds before querying again.
         _expiresAt = _client.Line.Monotonic + 30.Seconds;
-        return true;
+        _proceed?.Invoke();
     }
 
     private void CacheAnswer(DnsAnswer answer, bool isPushed)

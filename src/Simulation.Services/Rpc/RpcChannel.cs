@@ -21,9 +21,6 @@ internal sealed class RpcChannel(
 {
     private static readonly SimDuration NextAddressDelay = 250.Milliseconds;
 
-    private readonly RpcLinks _links = new(tools, options);
-    private readonly TimerPool<RpcPeer> _connectTimers = new(tools.Line, "connect");
-    private readonly ProcessTimer _nextAddressTimer = tools.Line.CreateTimer("next-address");
     private readonly RpcQueue _waitingCalls = new();
     private List<RpcPeer> _peers = [];
     private RpcLink? _pickFirstLink;
@@ -32,11 +29,18 @@ internal sealed class RpcChannel(
     private int _triedPeerCount;
     private bool _isFailing;
 
+    private RpcLinks Links => field ??= new(tools, options, OnSilent);
+
+    private ProcessTimer NextAddressTimer =>
+        field ??= tools.Line.CreateTimer("next-address", ConnectToNextPeer);
+
+    private TimerPool<RpcPeer> ConnectTimers => field ??= new(tools.Line, "connect", OnConnectDue);
+
     /// <summary>Whether the channel must resolve addresses before it can start a call.</summary>
     public bool NeedsResolution => _pickFirstLink is not { IsReady: true } && _peers.Count == 0;
 
     /// <summary>Returns whether a connection belongs to this channel.</summary>
-    public bool Owns(Connection connection) => _links.Find(connection) is not null;
+    public bool Owns(Connection connection) => Links.Find(connection) is not null;
 
     /// <summary>Assigns a call to a stream, immediately or when one becomes available.</summary>
     public void Begin(IRpcCall call)
@@ -85,7 +89,7 @@ internal sealed class RpcChannel(
             Send(link, next);
         }
 
-        _links.CloseIfDone(link);
+        Links.CloseIfDone(link);
     }
 
     /// <summary>Stops using a call's connection because its replica is draining.</summary>
@@ -100,7 +104,7 @@ internal sealed class RpcChannel(
     /// <summary>Handles a server's control message. Returns false for a reply or an unknown connection.</summary>
     public bool TryTake(Connection connection, object message)
     {
-        if (_links.RecordActivity(connection) is not { } link)
+        if (Links.RecordActivity(connection) is not { } link)
         {
             return false;
         }
@@ -111,7 +115,7 @@ internal sealed class RpcChannel(
                 OnLinkReady(link, settings.Streams);
                 return true;
             case RpcGoAway goAway:
-                _links.OnGoAway(goAway);
+                Links.OnGoAway(goAway);
                 if (!link.IsDraining)
                 {
                     Drain(link);
@@ -126,7 +130,7 @@ internal sealed class RpcChannel(
     /// <summary>Handles a closed connection. Returns false if it does not belong to this channel.</summary>
     public bool TryReset(Connection connection)
     {
-        if (_links.Find(connection) is not { } link)
+        if (Links.Find(connection) is not { } link)
         {
             return false;
         }
@@ -135,51 +139,31 @@ internal sealed class RpcChannel(
         return true;
     }
 
-    /// <summary>Handles a timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
+    private void OnSilent(RpcLink link)
     {
-        if (ReferenceEquals(timer, _nextAddressTimer))
-        {
-            ConnectToNextPeer();
-            return true;
-        }
+        link.Connection.Close();
+        OnLinkLost(link);
+    }
 
-        if (_links.TryExpire(timer, out RpcLink? dead))
-        {
-            if (dead is not null)
-            {
-                dead.Connection.Close();
-                OnLinkLost(dead);
-            }
-
-            return true;
-        }
-
-        if (!_connectTimers.TryTake(timer, out RpcPeer? peer))
-        {
-            return false;
-        }
-
-        peer!.Timer = null;
+    /// <summary>Handles the end of a connection timeout or of a backoff.</summary>
+    private void OnConnectDue(RpcPeer peer)
+    {
+        peer.Timer = null;
         if (peer.State == RpcPeerState.Connecting)
         {
-            peer.Link!.Connection.Close();
-            OnLinkLost(peer.Link);
-        }
-        else
-        {
-            peer.State = RpcPeerState.Idle;
-            bool isNeeded =
-                options.Pick == RpcPick.RoundRobin
-                || (_isFailing && !_peers.Exists(other => other.State == RpcPeerState.Ready))
-                || _peers.Exists(other => other.State == RpcPeerState.Connecting);
-            if (isNeeded)
-            {
-                OpenLink(peer);
-            }
+            OnSilent(peer.Link!);
+            return;
         }
 
-        return true;
+        peer.State = RpcPeerState.Idle;
+        bool isNeeded =
+            options.Pick == RpcPick.RoundRobin
+            || (_isFailing && !_peers.Exists(other => other.State == RpcPeerState.Ready))
+            || _peers.Exists(other => other.State == RpcPeerState.Connecting);
+        if (isNeeded)
+        {
+            OpenLink(peer);
+        }
     }
 
     /// <summary>Returns the next ready connection, or null. With pick-first there is at most one.</summary>
@@ -214,7 +198,7 @@ internal sealed class RpcChannel(
         link.ActiveCalls.Add(call);
         Invariant.That(link.ActiveCalls.Count <= link.MaxStreams);
         call.Link = link;
-        _links.StartKeepAlive(link);
+        Links.StartKeepAlive(link);
         caller.SendCall(call, link);
     }
 
@@ -227,14 +211,14 @@ internal sealed class RpcChannel(
         _triedPeerCount = 0;
         foreach (RpcPeer gone in before.Where(peer => !_peers.Contains(peer)))
         {
-            gone.StopTimer(_connectTimers);
+            gone.StopTimer(ConnectTimers);
             if (gone.Link is { IsReady: true } link)
             {
                 Drain(link);
             }
             else if (gone.Link is { } unready)
             {
-                _links.Close(unready);
+                Links.Close(unready);
                 gone.Link = null;
             }
         }
@@ -267,7 +251,7 @@ internal sealed class RpcChannel(
             RpcPeer peer = _peers[_triedPeerCount++];
             if (peer.State == RpcPeerState.Idle)
             {
-                _nextAddressTimer.Set(NextAddressDelay);
+                NextAddressTimer.Set(NextAddressDelay);
                 OpenLink(peer);
                 return;
             }
@@ -279,15 +263,15 @@ internal sealed class RpcChannel(
     private void OpenLink(RpcPeer peer)
     {
         peer.State = RpcPeerState.Connecting;
-        peer.Link = _links.Open(peer, resolver.ReplicaAt(peer.Index));
-        peer.Timer = _connectTimers.Start(peer, RpcLinks.ConnectTimeout);
+        peer.Link = Links.Open(peer, resolver.ReplicaAt(peer.Index));
+        peer.Timer = ConnectTimers.Start(peer, RpcLinks.ConnectTimeout);
     }
 
     private void OnLinkReady(RpcLink link, int streams)
     {
         RpcPeer ready = link.Peer;
         link.MaxStreams = streams;
-        ready.StopTimer(_connectTimers);
+        ready.StopTimer(ConnectTimers);
         ready.State = RpcPeerState.Ready;
         ready.Failures = 0;
         _isFailing = false;
@@ -298,13 +282,13 @@ internal sealed class RpcChannel(
                 ?.Text =
                     "pick_first sends all calls of a channel to one random replica, so the replicas' loads differ";
             _pickFirstLink = link;
-            _nextAddressTimer.Cancel();
+            NextAddressTimer.Cancel();
             foreach (RpcPeer other in _peers.Where(peer => peer.State == RpcPeerState.Connecting))
             {
-                _links.Close(other.Link!);
+                Links.Close(other.Link!);
                 other.Link = null;
                 other.State = RpcPeerState.Idle;
-                other.StopTimer(_connectTimers);
+                other.StopTimer(ConnectTimers);
             }
         }
 
@@ -317,13 +301,13 @@ internal sealed class RpcChannel(
         link.IsDraining = true;
         Disconnect(link.Peer);
         Reassign(link.WaitingCalls);
-        _links.CloseIfDone(link);
+        Links.CloseIfDone(link);
     }
 
     /// <summary>Handles a connection that was lost or failed to open, and fails its open calls.</summary>
     private void OnLinkLost(RpcLink link)
     {
-        _links.Remove(link);
+        Links.Remove(link);
         if (link.MaxStreams == 0)
         {
             BackOff(link.Peer);
@@ -363,10 +347,10 @@ internal sealed class RpcChannel(
     /// <summary>Starts the reconnect back-off for an unreachable replica.</summary>
     private void BackOff(RpcPeer peer)
     {
-        peer.StopTimer(_connectTimers);
+        peer.StopTimer(ConnectTimers);
         peer.Link = null;
         peer.State = RpcPeerState.Resting;
-        peer.Timer = _connectTimers.Start(
+        peer.Timer = ConnectTimers.Start(
             peer,
             RpcLinks.ReconnectDelay(options.Reconnect, peer.Failures++, tools.Random)
         );

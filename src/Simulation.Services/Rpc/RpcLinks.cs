@@ -9,11 +9,13 @@ namespace Simulation.Services.Rpc;
 /// <summary>A channel's connections and the keepalive pings that detect dead ones.</summary>
 /// <param name="tools">The caller's context.</param>
 /// <param name="options">The caller's gRPC options.</param>
-internal sealed class RpcLinks(RpcContext tools, RpcOptions options)
+/// <param name="onSilent">Receives a link whose ping has timed out.</param>
+internal sealed class RpcLinks(RpcContext tools, RpcOptions options, Action<RpcLink> onSilent)
 {
     private readonly List<RpcLink> _links = [];
-    private readonly TimerPool<RpcLink> _keepAliveTimers = new(tools.Line, "keep-alive");
     private SimDuration? _keepAliveInterval = options.KeepAlive;
+
+    private TimerPool<RpcLink> KeepAliveTimers => field ??= new(tools.Line, "keep-alive", KeepAlive);
 
     /// <summary>The connect timeout.</summary>
     public static SimDuration ConnectTimeout { get; } = 20.Seconds;
@@ -69,8 +71,8 @@ internal sealed class RpcLinks(RpcContext tools, RpcOptions options)
         if (link.IsPingPending)
         {
             link.IsPingPending = false;
-            _keepAliveTimers.Stop(link.KeepAliveTimer!);
-            link.KeepAliveTimer = _keepAliveTimers.Start(link, _keepAliveInterval!.Value);
+            KeepAliveTimers.Stop(link.KeepAliveTimer!);
+            link.KeepAliveTimer = KeepAliveTimers.Start(link, _keepAliveInterval!.Value);
         }
 
         return link;
@@ -92,24 +94,16 @@ internal sealed class RpcLinks(RpcContext tools, RpcOptions options)
         if (link.KeepAliveTimer is null && _keepAliveInterval is { } interval)
         {
             link.LastReceivedAt = Monotonic;
-            link.KeepAliveTimer = _keepAliveTimers.Start(link, interval);
+            link.KeepAliveTimer = KeepAliveTimers.Start(link, interval);
         }
     }
 
-    /// <summary>Handles a timer. Returns false if this instance does not own it.</summary>
-    /// <param name="dead">The connection whose ping timed out, or null.</param>
-    public bool TryExpire(ProcessTimer timer, out RpcLink? dead)
+    private void KeepAlive(RpcLink link)
     {
-        dead = null;
-        if (!_keepAliveTimers.TryTake(timer, out RpcLink? link))
-        {
-            return false;
-        }
-
-        link!.KeepAliveTimer = null;
+        link.KeepAliveTimer = null;
         if (link.IsPingPending)
         {
-            dead = link;
+            onSilent(link);
         }
         else if (link.ActiveCalls.Count > 0)
         {
@@ -121,13 +115,11 @@ internal sealed class RpcLinks(RpcContext tools, RpcOptions options)
                 link.Connection.Send(new RpcPing());
             }
 
-            link.KeepAliveTimer = _keepAliveTimers.Start(
+            link.KeepAliveTimer = KeepAliveTimers.Start(
                 link,
                 link.IsPingPending ? options.KeepAliveTimeout : interval - idleTime
             );
         }
-
-        return true;
     }
 
     /// <summary>Closes a draining connection if it has no open calls.</summary>
@@ -151,7 +143,7 @@ internal sealed class RpcLinks(RpcContext tools, RpcOptions options)
         _links.Remove(link);
         if (link.KeepAliveTimer is { } timer)
         {
-            _keepAliveTimers.Stop(timer);
+            KeepAliveTimers.Stop(timer);
             link.KeepAliveTimer = null;
         }
     }

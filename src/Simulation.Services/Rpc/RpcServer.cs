@@ -18,9 +18,11 @@ internal sealed class RpcServer(RpcOptions options, CallContext callContext, Ran
     private readonly List<Session> _sessions = [];
     private readonly Dictionary<Connection, Session> _byConnection = [];
     private readonly List<ResponseStream> _streams = [];
-    private readonly TimerPool<Session> _connectionAgeTimers = new(callContext, "connection-age");
-    private readonly TimerPool<ResponseStream> _streamTimers = new(callContext, "next-message");
     private bool _wasPinged;
+
+    private TimerPool<ResponseStream> StreamTimers => field ??= new(callContext, "next-message", Continue);
+
+    private TimerPool<Session> ConnectionAgeTimers => field ??= new(callContext, "connection-age", Retire);
 
     /// <summary>Accepts a new connection.</summary>
     public void Accept(Connection connection)
@@ -33,7 +35,7 @@ internal sealed class RpcServer(RpcOptions options, CallContext callContext, Ran
         {
             // Add 10% jitter so that callers do not reconnect together.
             SimDuration spread = new(random.NextBelow((age / 5).Nanoseconds + 1));
-            session.AgeTimer = _connectionAgeTimers.Start(session, age - age / 10 + spread);
+            session.AgeTimer = ConnectionAgeTimers.Start(session, age - age / 10 + spread);
         }
     }
 
@@ -94,23 +96,16 @@ internal sealed class RpcServer(RpcOptions options, CallContext callContext, Ran
     /// <summary>Stops streaming the response of a cancelled attempt.</summary>
     public void StopStreams(int attempt) => StopStreams(response => response.Attempt == attempt);
 
-    /// <summary>Handles a timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
+    private void Retire(Session session)
     {
-        if (_connectionAgeTimers.TryTake(timer, out Session? old))
-        {
-            old!.AgeTimer = null;
-            SendGoAway(old);
-            return true;
-        }
+        session.AgeTimer = null;
+        SendGoAway(session);
+    }
 
-        if (!_streamTimers.TryTake(timer, out ResponseStream? response))
-        {
-            return false;
-        }
-
-        _streams.Remove(response!);
-        if (response!.RemainingMessages > 0)
+    private void Continue(ResponseStream response)
+    {
+        _streams.Remove(response);
+        if (response.RemainingMessages > 0)
         {
             SendPart(response, options.Stream!);
         }
@@ -118,8 +113,6 @@ internal sealed class RpcServer(RpcOptions options, CallContext callContext, Ran
         {
             SendFinal(response.Connection, response.Source, response.Reply);
         }
-
-        return true;
     }
 
     /// <summary>Removes a closed connection and stops its streams.</summary>
@@ -130,7 +123,7 @@ internal sealed class RpcServer(RpcOptions options, CallContext callContext, Ran
             _sessions.Remove(session);
             if (session.AgeTimer is { } timer)
             {
-                _connectionAgeTimers.Stop(timer);
+                ConnectionAgeTimers.Stop(timer);
             }
 
             StopStreams(response => ReferenceEquals(response.Connection, connection));
@@ -147,7 +140,7 @@ internal sealed class RpcServer(RpcOptions options, CallContext callContext, Ran
     {
         foreach (ResponseStream response in _streams.FindAll(isUnwanted))
         {
-            _streamTimers.Stop(response.NextMessageTimer!);
+            StreamTimers.Stop(response.NextMessageTimer!);
             _streams.Remove(response);
         }
     }
@@ -160,7 +153,7 @@ internal sealed class RpcServer(RpcOptions options, CallContext callContext, Ran
             Send(connection, new RpcPart(response.Attempt));
         }
 
-        response.NextMessageTimer = _streamTimers.Start(response, stream.Every);
+        response.NextMessageTimer = StreamTimers.Start(response, stream.Every);
         _streams.Add(response);
     }
 

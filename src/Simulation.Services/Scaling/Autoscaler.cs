@@ -45,7 +45,7 @@ internal sealed class Autoscaler(string name, AutoscaleOptions options, ReplicaS
     {
         _replicaGauge = World.Metrics.Levels(name, "replicas");
         _replicaGauge.Set(set.DesiredCount);
-        _pollTimer = CreateTimer("look");
+        _pollTimer = CreateTimer("look", Decide);
         PollReplicas();
     }
 
@@ -64,8 +64,7 @@ internal sealed class Autoscaler(string name, AutoscaleOptions options, ReplicaS
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
+    private void Decide()
     {
         ReplaceLost();
         int wanted = set.DesiredCount;

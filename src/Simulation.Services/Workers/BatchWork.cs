@@ -23,7 +23,7 @@ namespace Simulation.Services.Workers;
 /// <param name="onDone">Called for each completed request, in arrival order.</param>
 internal sealed class BatchWork(
     ProcessRef replica,
-    Func<string, ProcessTimer> createTimer,
+    TimerFactory createTimer,
     BatchOptions options,
     QueueOptions queue,
     StationMeters meters,
@@ -33,14 +33,15 @@ internal sealed class BatchWork(
     Action<Job> onDone
 ) : IRequestWorkers
 {
-    private readonly Dictionary<ProcessTimer, Instance> _instancesByTimer = [];
+    private readonly List<Instance> _instances = [];
     private readonly Stack<Instance> _idleInstances = new();
     private readonly Queue<Waiting> _queue = new();
-    private readonly ProcessTimer _delayTimer = createTimer("batch");
     private readonly WaitingProbes _probes = new();
     private int _busyInstances;
     private long _servedCount;
     private long _offeredCount;
+
+    private ProcessTimer DelayTimer => field ??= createTimer("batch", StartReadyBatches);
 
     /// <summary>The container that accounts for and limits the work, or null to use the node directly.</summary>
     public ContainerCpu? Cpu { get; init; }
@@ -63,7 +64,7 @@ internal sealed class BatchWork(
         get
         {
             SimDuration all = CompletedWorkTime;
-            foreach (Instance instance in _instancesByTimer.Values)
+            foreach (Instance instance in _instances)
             {
                 all += instance.IsBusy ? replica.Node.Clock.Monotonic - instance.BegunAt : SimDuration.Zero;
             }
@@ -135,27 +136,21 @@ internal sealed class BatchWork(
         return isFound;
     }
 
-    /// <inheritdoc/>
-    public bool TryHandleTimer(ProcessTimer timer)
+    private Instance CreateInstance()
     {
-        if (ReferenceEquals(timer, _delayTimer))
-        {
-            StartReadyBatches();
-            return true;
-        }
+        Instance instance = null!;
+        return instance = new(createTimer("service", () => Finish(instance)));
+    }
 
-        if (!_instancesByTimer.TryGetValue(timer, out Instance? instance))
-        {
-            return Cpu?.TryHandleTimer(timer) == true;
-        }
-
+    private void Finish(Instance instance)
+    {
         if (Cpu is null)
         {
-            replica.Node.Processor?.End(timer);
+            replica.Node.Processor?.End(instance.Timer);
         }
         else
         {
-            Cpu.End(timer);
+            Cpu.End(instance.Timer);
         }
 
         SimTime now = replica.Node.Clock.Monotonic;
@@ -185,8 +180,6 @@ internal sealed class BatchWork(
         {
             onDone(served.Job);
         }
-
-        return true;
     }
 
     /// <summary>Does nothing, because an instance is never held during downstream calls.</summary>
@@ -235,7 +228,7 @@ internal sealed class BatchWork(
 
         if (hasDelay && !isOverdue && waiting < options.Max)
         {
-            _delayTimer.Set(left);
+            DelayTimer.Set(left);
             return 0;
         }
 
@@ -246,11 +239,10 @@ internal sealed class BatchWork(
     {
         if (!_idleInstances.TryPop(out Instance? instance))
         {
-            instance = new Instance(createTimer("service"));
-            _instancesByTimer.Add(instance.Timer, instance);
+            _instances.Add(instance = CreateInstance());
         }
 
-        _delayTimer.Cancel();
+        DelayTimer.Cancel();
         _busyInstances++;
         BusyCount += size;
         _servedCount += size;

@@ -1,5 +1,4 @@
 using Simulation.Components.Services;
-using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Services.Jobs;
 
@@ -43,12 +42,6 @@ internal interface IRequestWorkers
 
     /// <summary>Removes an abandoned request from the queue. Returns false if it is not queued.</summary>
     bool Withdraw(Job job);
-
-    /// <summary>
-    /// Handles a timer, and returns false if this instance does not own it. Completed requests are reported
-    /// after the next work has started.
-    /// </summary>
-    bool TryHandleTimer(ProcessTimer timer);
 
     /// <summary>Releases any worker that a request held during its downstream calls.</summary>
     void Release(Job job);

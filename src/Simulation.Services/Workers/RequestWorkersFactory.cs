@@ -24,7 +24,7 @@ internal static class RequestWorkersFactory
     public static IRequestWorkers Create(
         World world,
         ProcessRef address,
-        Func<string, ProcessTimer> createTimer,
+        TimerFactory createTimer,
         string name,
         ServiceOptions options,
         RandomStream random,
@@ -72,13 +72,19 @@ internal static class RequestWorkersFactory
         RandomStream work = random.Split("service");
         long Draw(Job job) =>
             serviceTimeOf(job).Draw(work) + (address.Faults?.AddedServiceTime.Nanoseconds ?? 0);
-        var workers = new WorkStation<Job>(node, createTimer, station, work, meters, OnBegun)
+        var workers = new WorkStation<Job>(node, createTimer, station, work, OnDone, meters, OnBegun)
         {
             Cpu = cpu,
             DrawServiceTime = Draw,
         };
         Register(new("workers", "workers", workers.Read), address, name, options.Workers);
-        return new UnbatchedWorkers(workers, station, onDone);
+        return new UnbatchedWorkers(workers, station);
+
+        void OnDone(Job job, ProcessTimer worker)
+        {
+            job.WorkerTimer = station.HoldsWorkers ? worker : null;
+            onDone(job);
+        }
     }
 
     /// <summary>Returns the CPU accounting of a pod with a limit, start-up work or shared cores, or null.</summary>
@@ -86,7 +92,7 @@ internal static class RequestWorkersFactory
         ProcessRef address,
         string name,
         ServiceOptions options,
-        Func<string, ProcessTimer> createTimer
+        TimerFactory createTimer
     )
     {
         bool isPod = options.Version.Length > 0;

@@ -16,30 +16,22 @@ internal sealed class StartupWork
     private bool _hasBegun;
 
     /// <summary>Schedules the work. It begins from a timer, so that a paused process does none.</summary>
-    public StartupWork(ContainerCpu cpu, ProcessTimer timer, SimDuration cpuTime)
+    public StartupWork(ContainerCpu cpu, TimerFactory createTimer, SimDuration cpuTime)
     {
-        (_cpu, _timer, _cpuTime) = (cpu, timer, cpuTime);
-        timer.Set(SimDuration.Zero);
+        (_cpu, _timer, _cpuTime) = (cpu, createTimer("startup-work", OnDue), cpuTime);
+        _timer.Set(SimDuration.Zero);
     }
 
-    /// <summary>Begins or ends the work. Returns false if this instance does not own the timer.</summary>
-    public bool TryHandleTimer(ProcessTimer timer)
+    private void OnDue()
     {
-        if (!ReferenceEquals(timer, _timer))
-        {
-            return false;
-        }
-
         if (_hasBegun)
         {
-            _cpu.End(timer);
+            _cpu.End(_timer);
         }
         else
         {
             _hasBegun = true;
-            _cpu.Begin(timer, _cpuTime);
+            _cpu.Begin(_timer, _cpuTime);
         }
-
-        return true;
     }
 }

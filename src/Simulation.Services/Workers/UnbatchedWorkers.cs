@@ -1,5 +1,4 @@
 using Simulation.Components.Services;
-using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Services.Jobs;
 
@@ -7,10 +6,7 @@ namespace Simulation.Services.Workers;
 
 /// <summary>Workers that each process one request at a time.</summary>
 /// <param name="station">The workers.</param>
-/// <param name="options">The workers' options.</param>
-/// <param name="onDone">Called for each completed request.</param>
-internal sealed class UnbatchedWorkers(WorkStation<Job> station, StationOptions options, Action<Job> onDone)
-    : IRequestWorkers
+internal sealed class UnbatchedWorkers(WorkStation<Job> station, StationOptions options) : IRequestWorkers
 {
     /// <inheritdoc/>
     public int QueuedCount => station.QueuedCount;
@@ -45,19 +41,6 @@ internal sealed class UnbatchedWorkers(WorkStation<Job> station, StationOptions 
 
     /// <inheritdoc/>
     public bool Withdraw(Job job) => station.Withdraw(job);
-
-    /// <inheritdoc/>
-    public bool TryHandleTimer(ProcessTimer timer)
-    {
-        if (!station.TryFinish(timer, out Job? served))
-        {
-            return station.Cpu?.TryHandleTimer(timer) == true;
-        }
-
-        served!.WorkerTimer = options.HoldsWorkers ? timer : null;
-        onDone(served);
-        return true;
-    }
 
     /// <inheritdoc/>
     public void Release(Job job)

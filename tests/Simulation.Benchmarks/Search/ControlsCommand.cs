@@ -7,7 +7,8 @@ using Simulation.Scenarios.Search;
 namespace Simulation.Benchmarks.Search;
 
 /// <summary>
-/// The <c>controls</c> command, which runs correct designs with random faults. It prints the CPU time of a trial and the
+/// The <c>controls</c> command, which runs correct designs with random faults. It prints the CPU time of a trial and
+/// the
 /// labels of the failures as a Markdown table.
 /// </summary>
 internal static class ControlsCommand

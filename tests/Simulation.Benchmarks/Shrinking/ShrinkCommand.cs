@@ -69,7 +69,8 @@ internal static class ShrinkCommand
                 string.Create(
                     CultureInfo.InvariantCulture,
                     $"simlab shrink {name} seed {seed}: {faults} faults {operations} operations"
-                        + $" -> {shrunkFaults} faults {shrunkOperations} operations, {shrinker.Trials} trials {seconds:F1} s  {met}"
+                        + $" -> {shrunkFaults} faults {shrunkOperations} operations, {shrinker.Trials} trials "
+                        + $"{seconds:F1} s  {met}"
                 )
             );
         }

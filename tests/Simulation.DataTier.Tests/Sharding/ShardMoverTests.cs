@@ -92,7 +92,8 @@ public sealed class ShardMoverTests
     [InlineData(", disk: {rate: 10MB/s}", "")]
     [InlineData(
         "",
-        "topology: {regions: {dc: {zones: [a, b, c], nodes: 12}}, links: [{within: [dc], latency: 1ms, bandwidth: 10MB/s}]}"
+        "topology: {regions: {dc: {zones: [a, b, c], nodes: 12}}, links: [{within: [dc], latency: 1ms, "
+            + "bandwidth: 10MB/s}]}"
     )]
     public void Move_that_saturates_a_disk_or_link_delays_requests(string disk, string topology)
     {

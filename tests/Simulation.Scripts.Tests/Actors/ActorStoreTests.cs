@@ -13,7 +13,8 @@ public sealed class ActorStoreTests
     private const string LateCrash =
         "\nfaults: [{id: f, at: 2500ms, for: 100ms, inject: crash, service: store, nodes: [a]}]";
     private const string Lists =
-        "rows = {}; transaction(steps) { return steps.map(([f, k, v]) => f === 'read' ? this.rows[k] : this.rows[k] = [...this.rows[k] ?? [], v]); }";
+        "rows = {}; transaction(steps) { return steps.map(([f, k, v]) => f === 'read' ? this.rows[k] : "
+        + "this.rows[k] = [...this.rows[k] ?? [], v]); }";
 
     [Theory]
     [InlineData(Local, 1, "Held Held Held")]
@@ -33,7 +34,8 @@ public sealed class ActorStoreTests
     )]
     [InlineData(
         Local
-            + " put(k, v) { sleep(60_000).then(() => self.replicas.forEach(r => r.send.set(k, v))); this.set(k, v); } set(k, v) { this.rows[k] = v; }",
+            + " put(k, v) { sleep(60_000).then(() => self.replicas.forEach(r => r.send.set(k, v))); "
+            + "this.set(k, v); } set(k, v) { this.rows[k] = v; }",
         3,
         "Failed Held Unknown"
     )]
@@ -87,7 +89,8 @@ public sealed class ActorStoreTests
             Verdicts(
                 Run(
                     text
-                        + "\nfaults: [{id: f, at: 500ms, inject: duplicate-request, workload: load, share: 50%, optional: true}]"
+                        + "\nfaults: [{id: f, at: 500ms, inject: duplicate-request, workload: load, share: "
+                        + "50%, optional: true}]"
                 )
             )
         );
@@ -102,7 +105,8 @@ public sealed class ActorStoreTests
     [InlineData("front: {kind: cache, of: store, pattern: cache-aside}")]
     [InlineData("front: {kind: gateway, routes: [{to: store}]}")]
     [InlineData(
-        "front: {kind: service, calls: [keys]}\n  keys: {kind: key-router, routes: [{keys: k1, to: store}, {to: db}]}\n  db: {kind: kv-store, protocol: raft}"
+        "front: {kind: service, calls: [keys]}\n  keys: {kind: key-router, routes: [{keys: k1, to: store}, "
+            + "{to: db}]}\n  db: {kind: kv-store, protocol: raft}"
     )]
     public void Losses_are_found_behind_another_component(string front)
     {
@@ -256,7 +260,8 @@ public sealed class ActorStoreTests
     public void A_copy_of_a_refused_write_causes_no_violation(string target, string fault)
     {
         const string Members =
-            " seen = new Set(); put(k, v, id) { if (v % 2 && !this.seen.has(id) && this.seen.add(id)) fail('busy'); this.rows[k] = v; }";
+            " seen = new Set(); put(k, v, id) { if (v % 2 && !this.seen.has(id) && this.seen.add(id)) "
+            + "fail('busy'); this.rows[k] = v; }";
         string rest =
             "  front: {kind: service, calls: [store], runs-on: [b]}\nexpect: [{that: history(load) is linearizable}]\n"
             + $"faults: [{{id: f, at: 100ms, inject: {fault}, share: 100%}}]";

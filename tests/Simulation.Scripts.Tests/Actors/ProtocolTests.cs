@@ -77,7 +77,8 @@ public sealed class ProtocolTests
                     .MustReplace("kind: register", "lasts: 3s, mix: {read: 40%, write: 20%, delete: 40%}")
                     .MustReplace(
                         "expect:",
-                        "expect:\n  - that: lost_writes == 0\n  - that: stale_reads == 0\n  - that: history(load) is eventual"
+                        "expect:\n  - that: lost_writes == 0\n  - that: stale_reads == 0\n  - that: "
+                            + "history(load) is eventual"
                     )
             )
         );

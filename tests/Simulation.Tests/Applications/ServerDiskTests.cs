@@ -9,7 +9,9 @@ using static Simulation.Tests.Applications.ServerScenarios;
 
 namespace Simulation.Tests.Applications;
 
-/// <summary>Tests real servers on the simulated disk. Each file in tests/data/server-disk explains its result.</summary>
+/// <summary>
+/// Tests real servers on the simulated disk. Each file in tests/data/server-disk explains its result.
+/// </summary>
 [Collection(Collection)]
 public sealed class ServerDiskTests
 {
@@ -74,7 +76,9 @@ public sealed class ServerDiskTests
         );
     }
 
-    /// <summary>The final query and the ledger must both count the writes in a period that follows from the faults.</summary>
+    /// <summary>
+    /// The final query and the ledger must both count the writes in a period that follows from the faults.
+    /// </summary>
     [SlowTheory]
     [InlineData("no", "{id: kill, at: 5s, for: 1s, inject: crash, service: db}", 0, 0)]
     [InlineData("no", $"{{id: kill, at: 3s, for: 500ms, inject: crash, service: db}}, {PowerFailure}", 0, 5)]
@@ -88,7 +92,8 @@ public sealed class ServerDiskTests
     [InlineData("always", $"{{id: lie, at: 1s, for: 2s, inject: lying-fsync}}, {PowerFailure}", 0, 0)]
     [InlineData(
         null,
-        $"{{id: lie, at: 3s, for: 3s, inject: lying-fsync}}, {{id: slow, at: 2s, for: 3s, inject: limping-disk, factor: 2}}, {PowerFailure}",
+        $"{{id: lie, at: 3s, for: 3s, inject: lying-fsync}}, "
+            + $"{{id: slow, at: 2s, for: 3s, inject: limping-disk, factor: 2}}, {PowerFailure}",
         3,
         5
     )]
@@ -114,7 +119,8 @@ public sealed class ServerDiskTests
         (int lost, int rolledBack) = LossesOf(
             RunOrders(
                 "everysec",
-                "{id: stall, at: 2500ms, for: 3s, inject: disk-stall}, {id: kill, at: 4900ms, for: 1s, inject: crash, service: db}"
+                "{id: stall, at: 2500ms, for: 3s, inject: disk-stall}, {id: kill, at: 4900ms, for: 1s, "
+                    + "inject: crash, service: db}"
             )
         );
 
@@ -133,7 +139,8 @@ public sealed class ServerDiskTests
     {
         RunResult run = RunOrders(
             appendfsync,
-            $"{{id: it, at: 3s, for: 2500ms, inject: {fault}}}, {{id: tear, at: 3s, for: 3s, inject: torn-write, optional: true}}, {PowerFailure}"
+            $"{{id: it, at: 3s, for: 2500ms, inject: {fault}}}, "
+                + $"{{id: tear, at: 3s, for: 3s, inject: torn-write, optional: true}}, {PowerFailure}"
         );
 
         Assert.DoesNotContain(Acknowledged(run), one => one.Completed!.Value.TotalSeconds is > 3.01 and < 6);

@@ -9,7 +9,8 @@ using static Simulation.Tests.Applications.ServerScenarios;
 namespace Simulation.Tests.Applications;
 
 /// <summary>
-/// Tests replication between real servers. Lost writes come from the final query and rolled-back writes from the logs of
+/// Tests replication between real servers. Lost writes come from the final query and rolled-back writes from the logs
+/// of
 /// the servers, so each count checks the other.
 /// </summary>
 [Collection(Collection)]

@@ -11,7 +11,9 @@ namespace Simulation.Tests.Applications;
 /// <summary>Scenarios in which the test application uses a real server, which is always named <c>db</c>.</summary>
 internal static class ServerScenarios
 {
-    /// <summary>The test collection in which the scenarios run one at a time, so that they share warm workers.</summary>
+    /// <summary>
+    /// The test collection in which the scenarios run one at a time, so that they share warm workers.
+    /// </summary>
     public const string Collection = "real servers";
 
     /// <summary>The folders of a second PostgreSQL version and of Valkey, in the format of PATH.</summary>
@@ -19,7 +21,9 @@ internal static class ServerScenarios
 
     private static readonly ILaboratory Lab = Laboratory.Create();
 
-    /// <summary>Returns the path of a server, given <c>postgres</c>, <c>redis</c> or either with <c>other-</c>.</summary>
+    /// <summary>
+    /// Returns the path of a server, given <c>postgres</c>, <c>redis</c> or either with <c>other-</c>.
+    /// </summary>
     public static string ProgramOf(string server)
     {
         Requirement.Linux("a real server");
@@ -45,7 +49,9 @@ internal static class ServerScenarios
     /// <summary>Returns the keys that select a server.</summary>
     public static string KeysOf(string server) => $"kind: {KindOf(server)}, program: {ProgramOf(server)}";
 
-    /// <summary>Returns a scenario in which the application runs steps. See <c>ServerCases.RunScriptAsync</c>.</summary>
+    /// <summary>
+    /// Returns a scenario in which the application runs steps. See <c>ServerCases.RunScriptAsync</c>.
+    /// </summary>
     public static string Script(string server, string rest, params string[] steps) =>
         $$"""
             scenario: v1

@@ -5,7 +5,9 @@ using Simulation.Testing;
 
 namespace Simulation.Tests.Architecture;
 
-/// <summary>The code that judges and explains a run reads records, and never searches the text made from them.</summary>
+/// <summary>
+/// The code that judges and explains a run reads records, and never searches the text made from them.
+/// </summary>
 public sealed partial class TextIsOutputTests
 {
     private static readonly string[] Projects =

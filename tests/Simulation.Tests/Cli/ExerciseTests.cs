@@ -306,7 +306,9 @@ public sealed class ExerciseTests : IDisposable
         return InProcessCli.Run("", "learn", _site.PathOf("answer.yaml"));
     }
 
-    /// <summary>Runs a command on a file, in a separate process if the scenario needs one to be deterministic.</summary>
+    /// <summary>
+    /// Runs a command on a file, in a separate process if the scenario needs one to be deterministic.
+    /// </summary>
     private (int Exit, string Output, string Error) Simulate(
         string text,
         string command,

@@ -137,7 +137,9 @@ internal sealed partial class StoredProject : IDisposable
         return output;
     }
 
-    /// <summary>Runs a command in the test's process. A leading <c>@</c> in an argument expands to the project's folder.</summary>
+    /// <summary>
+    /// Runs a command in the test's process. A leading <c>@</c> in an argument expands to the project's folder.
+    /// </summary>
     public (int Exit, string Output, string Error) RunHere(string line) =>
         InProcessCli.Run(
             "",

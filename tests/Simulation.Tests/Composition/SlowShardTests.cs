@@ -127,7 +127,8 @@ public sealed class SlowShardTests
         Assert.NotEqual(
             FaultStatus.Applied,
             RunOnThreeNodes(
-                "kind: kv-store, protocol: quorum, quorum: {asks: nearest, read-level: one, anti-entropy-interval: off}",
+                "kind: kv-store, protocol: quorum, quorum: {asks: nearest, read-level: one, "
+                    + "anti-entropy-interval: off}",
                 "nodes: [b]",
                 ""
             )

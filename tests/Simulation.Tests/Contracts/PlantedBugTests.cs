@@ -49,7 +49,8 @@ public sealed partial class PlantedBugTests
         ModelOutcome verdict = Assert.Single(result.Models, model => model.Model == "linearizable");
         Assert.Equal(Judgement.Failed, verdict.Judgement);
         Assert.Matches(
-            "^client [0-9]+ (read .* (although client [0-9]+ (wrote|tried to write) |but no client ever wrote )|changed .* too)",
+            "^client [0-9]+ (read .* (although client [0-9]+ (wrote|tried to write) |but no client ever "
+                + "wrote )|changed .* too)",
             verdict.Because
         );
         Assert.InRange(verdict.Operations.Count, 1, 8);

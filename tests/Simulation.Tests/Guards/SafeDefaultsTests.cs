@@ -181,7 +181,8 @@ public sealed class SafeDefaultsTests : IDisposable
         Uri address = owner.BaseAddress!;
         string Fetch(string path) =>
             AsNobody(
-                $"exec 3<>/dev/tcp/127.0.0.1/{address.Port}; printf 'GET {path} HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n' >&3; cat <&3"
+                $"exec 3<>/dev/tcp/127.0.0.1/{address.Port}; printf 'GET {path} HTTP/1.0\\r\\nHost: "
+                    + "localhost\\r\\n\\r\\n' >&3; cat <&3"
             );
 
         Assert.Contains("No runs yet", await owner.GetStringAsync("/", Cancel), StringComparison.Ordinal);

@@ -102,7 +102,8 @@ public sealed class VaryTests
             ["components.api.service-time"],
             VaryResult
                 .Of(
-                    "duration: 5s\ncomponents: {api: {kind: service, workers: 9}}\nworkload: [{name: users, target: api, rate: 20/s}]"
+                    "duration: 5s\ncomponents: {api: {kind: service, workers: 9}}\nworkload: [{name: users, "
+                        + "target: api, rate: 20/s}]"
                 )
                 .DependsOn
         );

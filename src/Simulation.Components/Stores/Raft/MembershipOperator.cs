@@ -48,7 +48,7 @@ internal sealed class MembershipOperator(RaftGroup group, Queue<MembershipPlan> 
     /// <inheritdoc/>
     protected override void OnStart()
     {
-        _timer = CreateTimer("ask");
+        _timer = CreateTimer("ask", SendRequest);
         SendRequest();
     }
 
@@ -67,9 +67,6 @@ internal sealed class MembershipOperator(RaftGroup group, Queue<MembershipPlan> 
                 throw new InvariantViolation($"an operator of a group handles {message.GetType().Name}");
         }
     }
-
-    /// <summary>Resends the request. After a timeout, it goes to the next replica.</summary>
-    protected override void OnTimer(ProcessTimer timer) => SendRequest();
 
     private void SendRequest()
     {

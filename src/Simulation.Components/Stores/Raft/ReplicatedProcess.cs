@@ -28,7 +28,6 @@ internal abstract class ReplicatedProcess(
     private CorruptionReporter _corruptionReporter = null!;
     private ProcessTimer _electionTimer = null!;
     private ProcessTimer _heartbeatTimer = null!;
-    private ProcessTimer? _drainTimer;
     private LeaderPreference? _leaderPreference;
     private RaftProbe? _probe;
     private SyncGate? _syncGate;
@@ -103,8 +102,8 @@ internal abstract class ReplicatedProcess(
     /// <inheritdoc/>
     protected sealed override void OnStart()
     {
-        _electionTimer = CreateTimer("election");
-        _heartbeatTimer = CreateTimer("heartbeat");
+        _electionTimer = CreateTimer("election", () => _core.OnElectionTimeout(Now));
+        _heartbeatTimer = CreateTimer("heartbeat", OnHeartbeatDue);
         _disk = new ReplicaDisk(Disk, options.Planted != PlantedRaftBug.TrustTheDisk);
         _core = new RaftCore(replicaIndex, initialReplicas, options, Random);
         _syncGate = options.Preset is null ? null : new(Address, _core, _disk, options.DiskDependence);
@@ -124,7 +123,11 @@ internal abstract class ReplicatedProcess(
         _corruptionReporter.Begin(Address, _disk, _core.State);
         _probe = RaftProbe.Register(Address, replicas, _core.State);
         OnReplicaStart();
-        _drainTimer = options.HandOverOnStop ? CreateDrainTimer() : null;
+        if (options.HandOverOnStop)
+        {
+            CreateDrainTimer(HandOverIfDraining);
+        }
+
         _leaderPreference = options.Layout is { } layout
             ? new LeaderPreference(_core, layout, replicas)
             : null;
@@ -174,31 +177,23 @@ internal abstract class ReplicatedProcess(
     /// <inheritdoc/>
     protected sealed override void OnTimer(ProcessTimer timer)
     {
-        if (ReferenceEquals(timer, _electionTimer))
-        {
-            _core.OnElectionTimeout(Now);
-        }
-        else if (ReferenceEquals(timer, _heartbeatTimer))
-        {
-            if (_syncGate?.TryHoldHeartbeat() != true)
-            {
-                SendHeartbeat();
-            }
-
-            _heartbeatTimer.Set(options.HeartbeatInterval);
-        }
-        else if (ReferenceEquals(timer, _drainTimer))
-        {
-            _stopDeadline =
-                Address.Node.IsDraining && TryHandOver([]) ? Monotonic + options.ElectionTimeoutMax : null;
-        }
-        else
-        {
-            OnOwnTimer(timer);
-        }
-
+        base.OnTimer(timer);
         ProcessSteps();
     }
+
+    private void OnHeartbeatDue()
+    {
+        if (_syncGate?.TryHoldHeartbeat() != true)
+        {
+            SendHeartbeat();
+        }
+
+        _heartbeatTimer.Set(options.HeartbeatInterval);
+    }
+
+    private void HandOverIfDraining() =>
+        _stopDeadline =
+            Address.Node.IsDraining && TryHandOver([]) ? Monotonic + options.ElectionTimeoutMax : null;
 
     /// <inheritdoc/>
     protected sealed override void OnSynced(long ticket)
@@ -251,9 +246,6 @@ internal abstract class ReplicatedProcess(
 
     /// <summary>Handles a message that is not part of the Raft protocol.</summary>
     protected abstract void OnRequest(ProcessRef source, object message);
-
-    /// <summary>Handles a timer other than Raft's. By default, runs the timer's callback.</summary>
-    protected virtual void OnOwnTimer(ProcessTimer timer) => base.OnTimer(timer);
 
     /// <summary>Called after each heartbeat.</summary>
     protected virtual void OnHeartbeat() { }

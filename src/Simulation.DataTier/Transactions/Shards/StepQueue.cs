@@ -1,4 +1,3 @@
-using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Components.Transactions;
 using Simulation.DataTier.Sharding;
@@ -41,11 +40,12 @@ internal sealed class StepQueue
             _station = new ShardStation<QueuedStep>(
                 plan,
                 self.Context.Address.Node.Clock,
-                name => self.Context.CreateTimer(name, End),
+                self.Context.CreateTimer,
                 self.Context.Random,
                 truth.Gauge ??= self.Layout.MetricsOf(self.Shard).NewGauge(),
                 step =>
-                    StorageAccess.Of(step.Request.Step, step.Request.Id.Operation, step.Request.Start.Waits)
+                    StorageAccess.Of(step.Request.Step, step.Request.Id.Operation, step.Request.Start.Waits),
+                Execute
             );
             _station.Register(self.Context.Address, self.Shard, self.Context.Address);
         }
@@ -81,14 +81,6 @@ internal sealed class StepQueue
         if (rejected is { } refused)
         {
             Reject(refused);
-        }
-    }
-
-    private void End(ProcessTimer timer)
-    {
-        if (_station!.TryEnd(timer, out QueuedStep done))
-        {
-            Execute(done);
         }
     }
 

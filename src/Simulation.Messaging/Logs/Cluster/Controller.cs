@@ -68,9 +68,9 @@ internal sealed class Controller(
     protected override void OnReplicaStart()
     {
         Address.IsControlPlane = true;
-        _sessionTimer = CreateTimer("sessions");
-        _rebalanceTimer = CreateTimer("rebalance");
-        _growthTimer = CreateTimer("add-partitions");
+        _sessionTimer = CreateTimer("sessions", WhileLeading(FenceSilentBrokers));
+        _rebalanceTimer = CreateTimer("rebalance", WhileLeading(Rebalance));
+        _growthTimer = CreateTimer("add-partitions", WhileLeading(AddPartitions));
     }
 
     /// <inheritdoc/>
@@ -116,27 +116,25 @@ internal sealed class Controller(
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnOwnTimer(ProcessTimer timer)
+    private Action WhileLeading(Action due) =>
+        () =>
+        {
+            if (IsLeading)
+            {
+                due();
+            }
+        };
+
+    private void AddPartitions() => Propose(new ClusterCommand.CreatePartitions(cluster.Growth!.Value.Total));
+
+    private void Rebalance()
     {
-        if (!IsLeading)
-        {
-            return;
-        }
+        Propose(new ClusterCommand.PreferFirst());
+        _rebalanceTimer.Set(RebalanceInterval);
+    }
 
-        if (ReferenceEquals(timer, _growthTimer))
-        {
-            Propose(new ClusterCommand.CreatePartitions(cluster.Growth!.Value.Total));
-            return;
-        }
-
-        if (ReferenceEquals(timer, _rebalanceTimer))
-        {
-            Propose(new ClusterCommand.PreferFirst());
-            _rebalanceTimer.Set(RebalanceInterval);
-            return;
-        }
-
+    private void FenceSilentBrokers()
+    {
         for (int broker = 0; broker < _lastHeartbeatAt.Length; broker++)
         {
             BrokerState state = _image.Brokers[broker];

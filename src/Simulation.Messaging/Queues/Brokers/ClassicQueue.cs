@@ -134,9 +134,9 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
         _checkpoint = Disk.OpenCell("marks", new CompactionCheckpoint(0, Applied.Nothing));
         _pageCache = PageCache<HeldMessage>.Of(Disk, Address, layout.OnLostInPowerFailure);
         DesignLimits.AssumePower(Address);
-        _tickTimer = CreateTimer("tick");
-        _flushTimer = CreateTimer("flush");
-        _expiryTimer = new ExpiryTimer(this, CreateTimer("message-ttl"));
+        _tickTimer = CreateTimer("tick", Tick);
+        _flushTimer = CreateTimer("flush", Flush);
+        _expiryTimer = new ExpiryTimer(this, CreateTimer, () => Submit(new QueueCommand.ExpireMessages()));
         _channels = new Channels(this, layout.Meters);
         _deadLetters = layout.DeadLetters is { } target
             ? new DeadLetterPublisher(this, layout.Name, target)
@@ -167,27 +167,18 @@ internal sealed class ClassicQueue(QueueLayout layout, QueueTruth truth)
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
+    private void Tick()
     {
-        if (ReferenceEquals(timer, _tickTimer))
-        {
-            _tickTimer.Set(TickInterval);
-            _channels.SetMemoryAlarm(_state.HeldCount > layout.Rules.MemoryLimitMessages);
-            _channels.SendHeartbeats(Monotonic);
-            _deadLetters?.SendHeartbeat(Monotonic);
-            return;
-        }
+        _tickTimer.Set(TickInterval);
+        _channels.SetMemoryAlarm(_state.HeldCount > layout.Rules.MemoryLimitMessages);
+        _channels.SendHeartbeats(Monotonic);
+        _deadLetters?.SendHeartbeat(Monotonic);
+    }
 
-        if (!_expiryTimer.Owns(timer))
-        {
-            Compact();
-            Disk.Sync();
-        }
-        else if (_expiryTimer.CheckDue())
-        {
-            Submit(new QueueCommand.ExpireMessages());
-        }
+    private void Flush()
+    {
+        Compact();
+        Disk.Sync();
     }
 
     /// <inheritdoc/>

@@ -4,9 +4,11 @@ using Simulation.Kernel.Time;
 namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>Fires once when the message at the head of a queue reaches its TTL.</summary>
-internal sealed class ExpiryTimer(IQueueBroker broker, ProcessTimer timer)
+internal sealed class ExpiryTimer(IQueueBroker broker, TimerFactory createTimer, Action expire)
 {
     private SimTime? _due;
+
+    private ProcessTimer Timer => field ??= createTimer("message-ttl", OnDue);
 
     /// <summary>Sets the next expiry time by the broker's clock. Null cancels the timer.</summary>
     public void Update(SimTime? due)
@@ -19,24 +21,25 @@ internal sealed class ExpiryTimer(IQueueBroker broker, ProcessTimer timer)
         _due = due;
         if (due is { } time)
         {
-            timer.Set(time - broker.Ref.Node.Clock.Now);
+            Timer.Set(time - broker.Ref.Node.Clock.Now);
         }
         else
         {
-            timer.Cancel();
+            Timer.Cancel();
         }
     }
 
-    public bool Owns(ProcessTimer other) => ReferenceEquals(other, timer);
-
     /// <summary>Returns whether the expiry time has come. If the clock was set back, waits again.</summary>
-    public bool CheckDue()
+    private void OnDue()
     {
         if (_due > broker.Ref.Node.Clock.Now)
         {
-            timer.Set(_due.Value - broker.Ref.Node.Clock.Now);
+            Timer.Set(_due.Value - broker.Ref.Node.Clock.Now);
         }
 
-        return !timer.IsSet;
+        if (!Timer.IsSet)
+        {
+            expire();
+        }
     }
 }

@@ -150,12 +150,12 @@ internal sealed class QueueReplica(int place, QueueLayout layout, QueueTruth tru
     /// <inheritdoc/>
     protected override void OnReplicaStart()
     {
-        _tickTimer = CreateTimer("tick");
-        _connectionEndTimer = CreateTimer("connection-end");
-        _reconnectTimer = CreateTimer("leader-link");
-        _electionTimer = CreateTimer("stand");
-        _registrationTimer = CreateTimer("register");
-        _expiryTimer = new ExpiryTimer(this, CreateTimer("message-ttl"));
+        _tickTimer = CreateTimer("tick", Tick);
+        _connectionEndTimer = CreateTimer("connection-end", EndConnections);
+        _reconnectTimer = CreateTimer("leader-link", () => _leaderLink.Retry());
+        _electionTimer = CreateTimer("stand", StandIfLeaderFailed);
+        _registrationTimer = CreateTimer("register", () => _channels.RetryRegistrations());
+        _expiryTimer = new ExpiryTimer(this, CreateTimer, ExpireMessages);
         _channels = new Channels(this, layout.Meters);
         _requests = new PendingRequests(ReplicaIndex, Address.Incarnation);
         _leaderLink = new LeaderLink(this, _reconnectTimer);
@@ -225,34 +225,23 @@ internal sealed class QueueReplica(int place, QueueLayout layout, QueueTruth tru
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnOwnTimer(ProcessTimer timer)
+    private void EndConnections()
     {
-        if (ReferenceEquals(timer, _tickTimer))
+        _closedConnections.ForEach(HandleClosed);
+        _closedConnections.Clear();
+    }
+
+    private void ExpireMessages()
+    {
+        if (IsLeading)
         {
-            Tick();
+            ProposeCommand(new QueueCommand.ExpireMessages());
         }
-        else if (ReferenceEquals(timer, _connectionEndTimer))
-        {
-            _closedConnections.ForEach(HandleClosed);
-            _closedConnections.Clear();
-        }
-        else if (ReferenceEquals(timer, _reconnectTimer))
-        {
-            _leaderLink.Retry();
-        }
-        else if (ReferenceEquals(timer, _registrationTimer))
-        {
-            _channels.RetryRegistrations();
-        }
-        else if (_expiryTimer.Owns(timer))
-        {
-            if (IsLeading && _expiryTimer.CheckDue())
-            {
-                ProposeCommand(new QueueCommand.ExpireMessages());
-            }
-        }
-        else if (Leader is not null && ReferenceEquals(Leader, _failedLeader))
+    }
+
+    private void StandIfLeaderFailed()
+    {
+        if (Leader is not null && ReferenceEquals(Leader, _failedLeader))
         {
             Send(Address, new TakeOver());
         }

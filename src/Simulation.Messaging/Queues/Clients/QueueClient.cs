@@ -21,14 +21,10 @@ internal sealed class QueueClient : PublishingClient
     {
         (_self, _broker) = (context.Address, layout.Brokers[0]);
         _publisher = new QueuePublisher(
-            new QueueConnection(
-                context.Address,
-                layout.Brokers,
-                target => context.Connect(target),
-                context.CreateTimer
-            ),
+            (timers, onSilent) =>
+                new(context.Address, layout.Brokers, target => context.Connect(target), timers, onSilent),
             new ProducerOptions(),
-            context.CreateTimer,
+            CreateTimer,
             context.Address.Node.Clock,
             context.Random,
             this
@@ -60,9 +56,6 @@ internal sealed class QueueClient : PublishingClient
     protected override bool Withdraw(long ticket) => _publisher.Withdraw(ticket);
 
     protected override OpenWait BeginWait(KvRequest request) => request.Waits.BeginCall(_self, _broker);
-
-    /// <inheritdoc/>
-    protected override void HandleTimer(ProcessTimer timer) => _ = _publisher.TryExpire(timer);
 
     /// <inheritdoc/>
     protected override void HandleMessage(Connection connection, object message) =>

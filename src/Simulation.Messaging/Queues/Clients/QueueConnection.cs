@@ -8,11 +8,13 @@ namespace Simulation.Messaging.Queues.Clients;
 
 /// <summary>A client's connection to a queue broker, which fails over to the next broker.</summary>
 /// <remarks>Source: RabbitMQ .NET client guide 7.1, "Automatic Recovery From Network Failures".</remarks>
+/// <param name="onSilent">Called when the broker has missed its heartbeats.</param>
 internal sealed class QueueConnection(
     ProcessRef client,
     IReadOnlyList<ProcessRef> brokers,
     Func<ProcessRef, Connection> connect,
-    Func<string, ProcessTimer> createTimer
+    TimerFactory createTimer,
+    Action onSilent
 )
 {
     private readonly ProcessRef[] _candidateBrokers = CandidateOrder.SortByProximity(
@@ -20,11 +22,13 @@ internal sealed class QueueConnection(
         client.Index,
         brokers
     );
-    private readonly ProcessTimer _reconnectTimer = createTimer("redial");
-    private readonly ProcessTimer _heartbeatTimer = createTimer("heartbeat");
     private Connection? _connection;
     private SimTime _lastReceivedAt;
     private int _nextCandidateIndex;
+
+    private ProcessTimer HeartbeatTimer => field ??= createTimer("heartbeat", OnHeartbeatDue);
+
+    private ProcessTimer ReconnectTimer => field ??= createTimer("redial", Connect);
 
     /// <summary>Whether the connection is established.</summary>
     public bool IsOpen => _connection?.IsOpen == true;
@@ -36,7 +40,7 @@ internal sealed class QueueConnection(
     {
         _connection = connect(_candidateBrokers[_nextCandidateIndex]);
         _lastReceivedAt = Monotonic;
-        _heartbeatTimer.Set(Channels.HeartbeatInterval);
+        HeartbeatTimer.Set(Channels.HeartbeatInterval);
     }
 
     /// <summary>Returns whether a connection is the current one.</summary>
@@ -54,43 +58,27 @@ internal sealed class QueueConnection(
         _connection?.Close();
         _connection = null;
         _nextCandidateIndex = (_nextCandidateIndex + 1) % _candidateBrokers.Length;
-        _heartbeatTimer.Cancel();
+        HeartbeatTimer.Cancel();
         if (pause is { } delay)
         {
-            _reconnectTimer.Set(delay);
+            ReconnectTimer.Set(delay);
         }
         else
         {
-            _reconnectTimer.Cancel();
+            ReconnectTimer.Cancel();
         }
     }
 
-    /// <summary>
-    /// Handles an expired timer. Returns false if this instance does not own it. If <c>isDead</c> is set, the
-    /// broker has timed out and the client must disconnect.
-    /// </summary>
-    public bool TryExpire(ProcessTimer timer, out bool isDead)
+    private void OnHeartbeatDue()
     {
-        isDead = false;
-        if (ReferenceEquals(timer, _reconnectTimer))
-        {
-            Connect();
-            return true;
-        }
-
-        if (!ReferenceEquals(timer, _heartbeatTimer))
-        {
-            return false;
-        }
-
         // The client's RequestedConnectionTimeout equals the heartbeat interval.
-        isDead = !IsOpen || Monotonic - _lastReceivedAt > Channels.HeartbeatTimeout;
-        if (!isDead)
+        if (!IsOpen || Monotonic - _lastReceivedAt > Channels.HeartbeatTimeout)
         {
-            Send(new Heartbeat());
-            _heartbeatTimer.Set(Channels.HeartbeatInterval);
+            onSilent();
+            return;
         }
 
-        return true;
+        Send(new Heartbeat());
+        HeartbeatTimer.Set(Channels.HeartbeatInterval);
     }
 }

@@ -41,7 +41,6 @@ internal sealed class QueueConsumer(
     private MessageProcessor _processor = null!;
     private DataHistory? _history;
     private ProcessTimer _lengthPollTimer = null!;
-    private ProcessTimer _drainTimer = null!;
 
     /// <summary>Whether the consumer has closed its connection because its node is draining.</summary>
     private bool _hasShutDown;
@@ -78,8 +77,8 @@ internal sealed class QueueConsumer(
         TakeRole("consumer");
         _history = DataHistory.OfMessages(World, layout.Name);
         _emptyCheckProcess = _history?.Processes.Begin(Address) ?? 0;
-        _lengthPollTimer = CreateTimer("look");
-        _drainTimer = CreateDrainTimer();
+        _lengthPollTimer = CreateTimer("look", PollLength);
+        CreateDrainTimer(ProcessNext);
         _processor = new MessageProcessor(
             options,
             effects,
@@ -95,7 +94,13 @@ internal sealed class QueueConsumer(
                 Exit(options.EffectiveRestartAfter);
             },
         };
-        _connection = new QueueConnection(Address, layout.Brokers, target => Connect(target), CreateTimer);
+        _connection = new QueueConnection(
+            Address,
+            layout.Brokers,
+            target => Connect(target),
+            CreateTimer,
+            OnConnectionLost
+        );
         _connection.Connect();
     }
 
@@ -139,30 +144,6 @@ internal sealed class QueueConsumer(
         if (_connection.Owns(connection))
         {
             OnConnectionLost();
-        }
-    }
-
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
-    {
-        if (ReferenceEquals(timer, _lengthPollTimer))
-        {
-            PollLength();
-        }
-        else if (ReferenceEquals(timer, _drainTimer))
-        {
-            ProcessNext();
-        }
-        else if (_connection.TryExpire(timer, out bool isDead))
-        {
-            if (isDead)
-            {
-                OnConnectionLost();
-            }
-        }
-        else
-        {
-            Invariant.That(_processor.TryExpire(timer));
         }
     }
 

@@ -53,14 +53,14 @@ internal sealed class QueueProducer(Workload workload, int number, QueueLayout l
         TakeRole("client");
         _history = new SendHistory(workload, World, Address);
         _publisher = new QueuePublisher(
-            new QueueConnection(Address, layout.Brokers, target => Connect(target), CreateTimer),
+            (timers, onSilent) => new(Address, layout.Brokers, target => Connect(target), timers, onSilent),
             workload.Plan.Producer,
             CreateTimer,
             Address.Node.Clock,
             Random,
             this
         );
-        _arrivals = new Arrivals(World, workload, number, Address, CreateTimer("arrival"));
+        _arrivals = new Arrivals(World, workload, number, Address, CreateTimer, Begin);
         _arrivals.Start();
         _publisher.Connect();
     }
@@ -80,22 +80,11 @@ internal sealed class QueueProducer(Workload workload, int number, QueueLayout l
     /// <inheritdoc/>
     protected override void OnReset(Connection connection) => _ = _publisher.TryHandleReset(connection);
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
+    private void Begin(PlannedOperation planned)
     {
-        if (!_arrivals.Owns(timer))
-        {
-            _ = _publisher.TryExpire(timer);
-            return;
-        }
-
-        if (_arrivals.Take() is { } planned)
-        {
-            string key = workload.KeyAt(planned.Question.Key);
-            SentRecord record = _history.Begin(Functions.Enqueue, QueueLayout.Key, out Value value);
-            _publisher.Add(new QueuedMessage(key, value, record.Operation), record);
-        }
-
+        string key = workload.KeyAt(planned.Question.Key);
+        SentRecord record = _history.Begin(Functions.Enqueue, QueueLayout.Key, out Value value);
+        _publisher.Add(new QueuedMessage(key, value, record.Operation), record);
         _publisher.Drain();
     }
 }

@@ -15,16 +15,16 @@ namespace Simulation.Messaging.Queues.Clients;
 /// A queue publisher embedded in a process. It resends each message until it gets a confirm, so a lost confirm
 /// causes a duplicate.
 /// </summary>
-/// <param name="queue">The connection to the queue's brokers.</param>
+/// <param name="connect">Creates the connection from its timers and the handler of its silence.</param>
 /// <param name="options">The producer options.</param>
 /// <param name="createTimer">Creates a timer of the host process.</param>
 /// <param name="clock">The node's clock.</param>
 /// <param name="random">The random stream for backoff jitter.</param>
 /// <param name="listener">Receives the results.</param>
 internal sealed class QueuePublisher(
-    QueueConnection queue,
+    Func<TimerFactory, Action, QueueConnection> connect,
     ProducerOptions options,
-    Func<string, ProcessTimer> createTimer,
+    TimerFactory createTimer,
     NodeClock clock,
     RandomStream random,
     ISendListener listener
@@ -38,8 +38,6 @@ internal sealed class QueuePublisher(
 
     /// <summary>The messages waiting for a confirm, by number.</summary>
     private readonly SortedDictionary<long, SentMessage> _unconfirmedMessages = [];
-    private readonly ProcessTimer _wakeTimer = createTimer("wake");
-    private readonly ProcessTimer _timeoutTimer = createTimer("patience");
     private SimTime _nextCheckAt;
     private SimTime _notBefore;
     private int _failureCount;
@@ -47,6 +45,12 @@ internal sealed class QueuePublisher(
 
     /// <summary>Whether the broker has a memory alarm. The publisher then waits instead of failing over.</summary>
     private bool _isBlocked;
+
+    private ProcessTimer TimeoutTimer => field ??= CreateTimer("patience", HandleTimeouts);
+
+    private ProcessTimer WakeTimer => field ??= createTimer("wake", Drain);
+
+    private QueueConnection Queue => field ??= connect(CreateTimer, OnDisconnected);
 
     private bool WantsConfirms => options.Acks != ProducerAcks.None;
 
@@ -59,13 +63,13 @@ internal sealed class QueuePublisher(
         );
 
     /// <summary>Starts connecting to the nearest broker.</summary>
-    public void Connect() => queue.Connect();
+    public void Connect() => Queue.Connect();
 
     /// <summary>Queues a message for the next <see cref="Drain"/>, and returns its publish sequence number.</summary>
     public long Add(QueuedMessage message, in SentRecord record)
     {
         _unsentMessages.Add(_sentCount, new SentMessage(_sentCount, message, record, Monotonic));
-        if (!_timeoutTimer.IsSet)
+        if (!TimeoutTimer.IsSet)
         {
             CheckTimeoutsAfter(Shorter(options.Timeout, options.AttemptTimeout));
         }
@@ -90,7 +94,7 @@ internal sealed class QueuePublisher(
     /// <summary>Handles an established connection. Returns false if this instance does not own it.</summary>
     public bool TryHandleConnected(Connection connection)
     {
-        if (!queue.Owns(connection))
+        if (!Queue.Owns(connection))
         {
             return false;
         }
@@ -102,12 +106,12 @@ internal sealed class QueuePublisher(
     /// <summary>Handles a broker's message. Returns false if this instance does not own the connection.</summary>
     public bool TryHandle(Connection connection, object message)
     {
-        if (!queue.Owns(connection))
+        if (!Queue.Owns(connection))
         {
             return false;
         }
 
-        queue.RecordActivity();
+        Queue.RecordActivity();
         if (message is Confirmed confirmed)
         {
             OnConfirmed(confirmed);
@@ -129,7 +133,7 @@ internal sealed class QueuePublisher(
     /// <summary>Handles a connection reset. Returns false if this instance does not own the connection.</summary>
     public bool TryHandleReset(Connection connection)
     {
-        if (!queue.Owns(connection))
+        if (!Queue.Owns(connection))
         {
             return false;
         }
@@ -138,39 +142,24 @@ internal sealed class QueuePublisher(
         return true;
     }
 
-    /// <summary>Handles an expired timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
-    {
-        bool isDead = false;
-        if (ReferenceEquals(timer, _timeoutTimer))
+    /// <summary>Creates a timer after which more messages may be sent.</summary>
+    private ProcessTimer CreateTimer(string name, Action due) => createTimer(name, () =>
         {
-            HandleTimeouts();
-        }
-        else if (!ReferenceEquals(timer, _wakeTimer) && !queue.TryExpire(timer, out isDead))
-        {
-            return false;
-        }
-
-        if (isDead)
-        {
-            OnDisconnected();
-        }
-
-        Drain();
-        return true;
-    }
+            due();
+            Drain();
+        });
 
     /// <summary>Sends waiting messages, oldest first, up to the in-flight limit.</summary>
     public void Drain()
     {
         if (Monotonic < _notBefore)
         {
-            _wakeTimer.Set(_notBefore - Monotonic);
+            WakeTimer.Set(_notBefore - Monotonic);
             return;
         }
 
         while (
-            queue.IsOpen
+            Queue.IsOpen
             && !_isBlocked
             && _unconfirmedMessages.Count < (options.InFlight ?? DefaultMaxInFlight)
             && _unsentMessages.Count > 0
@@ -178,7 +167,7 @@ internal sealed class QueuePublisher(
         {
             (long next, SentMessage sent) = _unsentMessages.First();
             _unsentMessages.Remove(next);
-            queue.Send(new Publish(next, sent.Message, WantsConfirms));
+            Queue.Send(new Publish(next, sent.Message, WantsConfirms));
             if (!WantsConfirms)
             {
                 End(sent, Outcome.Succeeded, null);
@@ -234,7 +223,7 @@ internal sealed class QueuePublisher(
     private void OnDisconnected()
     {
         _isBlocked = false;
-        queue.Disconnect(options.Backoff.DelayAfter(_failureCount++, random));
+        Queue.Disconnect(options.Backoff.DelayAfter(_failureCount++, random));
         foreach (SentMessage sent in _unconfirmedMessages.Values)
         {
             Requeue(sent);
@@ -298,7 +287,7 @@ internal sealed class QueuePublisher(
     private void CheckTimeoutsAfter(SimDuration delay)
     {
         _nextCheckAt = Monotonic + delay;
-        _timeoutTimer.Set(delay);
+        TimeoutTimer.Set(delay);
     }
 
     private static SimDuration Shorter(SimDuration one, SimDuration other) => one < other ? one : other;

@@ -28,7 +28,7 @@ internal sealed class BrokerFeed : ISourceFeed
         int worker,
         bool hasRecordIds,
         Func<ProcessRef, Connection> connect,
-        Func<string, ProcessTimer> createTimer,
+        TimerFactory createTimer,
         NodeClock clock
     )
     {
@@ -41,7 +41,7 @@ internal sealed class BrokerFeed : ISourceFeed
         _connections = new BrokerConnections(
             broker => connect(log.Brokers[broker]),
             worker,
-            createTimer("metadata"),
+            createTimer,
             log.Brokers.Count
         );
         _fetcher = new RecordFetcher(
@@ -50,7 +50,7 @@ internal sealed class BrokerFeed : ISourceFeed
             onlyCommitted: layout.Setting.Checkpoint.Mode == DeliveryGuarantee.ExactlyOnce,
             new NoLedger(),
             clock,
-            createTimer("fetch"),
+            createTimer,
             (partition, offset) => _positions[partition] = offset
         );
         _connections.RequestMetadata();
@@ -128,9 +128,6 @@ internal sealed class BrokerFeed : ISourceFeed
         _fetcher.OnBrokerLost(broker);
         return true;
     }
-
-    /// <summary>Handles a timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer) => _connections.TryExpire(timer) || _fetcher.TryExpire(timer);
 
     /// <summary>Closes all broker connections.</summary>
     public void Close()

@@ -43,11 +43,12 @@ internal sealed class StoreClient
         // The store then drops an earlier incarnation's write that arrives after one from this incarnation.
         _sequence = (long)(self.Incarnation - 1) << SequenceBits;
         _timeout = layout.Setting.Checkpoint.Timeout;
-        _retryTimer = callContext.CreateTimer("store-again");
-        _caller = new KvCaller(
+        _retryTimer = callContext.CreateTimer("store-again", RetryCalls);
+        _caller = new PeerCaller(
             callContext,
             [.. CandidateOrder.SortByProximity(self.Node.Place, self.Index, store.Replicas)],
             LossCheckInterval,
+            OnCallEnded,
             store.RouteFor(self, self.Index, callContext, world.Random.Split($"snapshots/{self.Name}"))
         );
     }
@@ -73,38 +74,17 @@ internal sealed class StoreClient
             return false;
         }
 
-        if (_caller.TryHandle(source, reply, out KvCallResult end))
-        {
-            OnCallEnded(end);
-        }
+        _caller.TryHandle(source, reply);
 
         return true;
     }
 
-    /// <summary>Handles a timer. Returns false if this client does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
+    private void RetryCalls()
     {
-        if (ReferenceEquals(timer, _retryTimer))
+        for (int count = _callsToRetry.Count; count > 0; count--)
         {
-            for (int count = _callsToRetry.Count; count > 0; count--)
-            {
-                BeginCall(_callsToRetry.Dequeue());
-            }
-
-            return true;
+            BeginCall(_callsToRetry.Dequeue());
         }
-
-        if (!_caller.Owns(timer))
-        {
-            return false;
-        }
-
-        if (_caller.TryExpire(timer, out KvCallResult end))
-        {
-            OnCallEnded(end);
-        }
-
-        return true;
     }
 
     private Session SessionOf(Call call) => _sessions[KeyHash.Of(call.Key) % (ulong)_sessions.Length];
@@ -134,7 +114,7 @@ internal sealed class StoreClient
             call
         );
 
-    private void OnCallEnded(in KvCallResult end)
+    private void OnCallEnded(KvCallResult end)
     {
         var call = (Call)end.State!;
         if (end.Reply?.Status == KvStatus.Done)

@@ -96,15 +96,6 @@ internal sealed class StreamMaster(StreamLayout layout) : Process
         }
     }
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
-    {
-        if (_store?.TryExpire(timer) != true)
-        {
-            base.OnTimer(timer);
-        }
-    }
-
     /// <summary>Starts from the checkpoint that the stored pointer names.</summary>
     private void Resume(Value pointer)
     {

@@ -70,9 +70,6 @@ internal sealed class StreamSink(StreamLayout layout) : Process
     }
 
     /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer) => _store!.TryExpire(timer);
-
-    /// <inheritdoc/>
     protected override void OnMessage(Connection connection, object message)
     {
         SinkRequest request = (SinkRequest)message with { LoggedAt = World.Loop.Now };

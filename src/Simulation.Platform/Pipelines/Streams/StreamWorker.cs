@@ -47,13 +47,7 @@ internal sealed class StreamWorker(int number, StreamLayout layout) : Process
             _store = new StoreClient(layout, store, Address, callContext);
         }
 
-        _context = new WorkerContext(
-            Address,
-            target => Connect(target),
-            (name, due) => due is null ? CreateTimer(name) : CreateTimer(name, due),
-            _store,
-            SendReport
-        );
+        _context = new WorkerContext(Address, target => Connect(target), CreateTimer, _store, SendReport);
         _helloTimer = CreateTimer("hello", SendHello);
         _readTimer = CreateTimer("read", Read);
         _watermarkTimer = CreateTimer("watermark", AdvanceWatermarks);
@@ -87,15 +81,6 @@ internal sealed class StreamWorker(int number, StreamLayout layout) : Process
             {
                 SendReport();
             }
-        }
-    }
-
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
-    {
-        if (_store?.TryExpire(timer) != true && _execution?.TryExpire(timer) != true)
-        {
-            base.OnTimer(timer);
         }
     }
 

@@ -15,7 +15,7 @@ namespace Simulation.Platform.Pipelines.Streams;
 internal sealed record WorkerContext(
     ProcessRef Self,
     Func<ProcessRef, Connection> Connect,
-    Func<string, Action?, ProcessTimer> CreateTimer,
+    TimerFactory CreateTimer,
     StoreClient? Store,
     Action Changed
 );
@@ -192,18 +192,6 @@ internal sealed class WorkerExecution
         }
     }
 
-    /// <summary>Handles a timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
-    {
-        if ((_feed as BrokerFeed)?.TryExpire(timer) == true)
-        {
-            Read();
-            return true;
-        }
-
-        return false;
-    }
-
     /// <summary>Stops all tasks and closes their connections.</summary>
     public void Stop()
     {
@@ -219,9 +207,14 @@ internal sealed class WorkerExecution
         _timers.ForEach(timer => timer.Cancel());
     }
 
-    private ProcessTimer CreateTimer(string name)
+    /// <summary>Creates a timer of the feed, after which more records may be available.</summary>
+    private ProcessTimer CreateTimer(string name, Action due)
     {
-        ProcessTimer timer = _context.CreateTimer(name, null);
+        ProcessTimer timer = _context.CreateTimer(name, () =>
+        {
+            due();
+            Read();
+        });
         _timers.Add(timer);
         return timer;
     }

@@ -33,9 +33,11 @@ internal sealed class MeshRules
     {
         Mesh = mesh;
         _caller = caller;
-        _pingTimer = caller.Line.CreateTimer("mesh-beat");
-        _renewalTimer = caller.Line.CreateTimer("certificate-renewal");
-        _expiryTimer = caller.Line.CreateTimer("certificate-expiry");
+        _pingTimer = caller.Line.CreateTimer("mesh-beat", PingOrReconnect);
+        _renewalTimer = caller.Line.CreateTimer("certificate-renewal", RenewCertificate);
+        _expiryTimer = caller.Line.CreateTimer("certificate-expiry", () =>
+            Mesh.ExpireCertificate(caller.Self)
+        );
         _controllerIndex = caller.Number % Math.Max(1, mesh.Controllers.Count);
         Connect();
         if (caller.World.Loop.Now == SimTime.Zero)
@@ -106,29 +108,6 @@ internal sealed class MeshRules
     {
         _connection = null;
         _pingTimer.Set(RetryDelay);
-    }
-
-    /// <summary>Handles a timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
-    {
-        if (ReferenceEquals(timer, _pingTimer))
-        {
-            PingOrReconnect();
-        }
-        else if (ReferenceEquals(timer, _renewalTimer))
-        {
-            RenewCertificate();
-        }
-        else if (ReferenceEquals(timer, _expiryTimer))
-        {
-            Mesh.ExpireCertificate(_caller.Self);
-        }
-        else
-        {
-            return false;
-        }
-
-        return true;
     }
 
     private SimDuration RenewalAge(SimDuration lifetime) =>

@@ -54,13 +54,15 @@ internal sealed class GatewayChecks
         if (options.Auth is { } auth)
         {
             _tokenCheck = new TokenCheck(auth, context.World.Loop);
-            _keyStoreCaller = CreateCaller(find(auth.KeysFrom), auth.Timeout);
+            _keyStoreCaller = CreateCaller(find(auth.KeysFrom), auth.Timeout, OnKeysFetched);
         }
 
         if (options.Limit is { } limit)
         {
             _rateLimit = new RequestLimit(limit, context.World.Loop);
-            _counterStoreCaller = limit.Shared is { } store ? CreateCaller(find(store), limit.Timeout) : null;
+            _counterStoreCaller = limit.Shared is { } store
+                ? CreateCaller(find(store), limit.Timeout, OnCounterReply)
+                : null;
         }
     }
 
@@ -98,10 +100,7 @@ internal sealed class GatewayChecks
     {
         if (_keyStoreCaller?.IsOpen(reply.Operation) == true)
         {
-            if (_keyStoreCaller.TryHandle(source, reply, out KvCallResult fetched))
-            {
-                OnKeysFetched(fetched);
-            }
+            _keyStoreCaller.TryHandle(source, reply);
 
             return true;
         }
@@ -111,10 +110,7 @@ internal sealed class GatewayChecks
             return false;
         }
 
-        if (_counterStoreCaller.TryHandle(source, reply, out KvCallResult bucketKey))
-        {
-            OnCounterReply(bucketKey);
-        }
+        _counterStoreCaller.TryHandle(source, reply);
 
         return true;
     }
@@ -124,37 +120,12 @@ internal sealed class GatewayChecks
         _keyStoreCaller?.TryHandle(source, directions) == true
         || _counterStoreCaller?.TryHandle(source, directions) == true;
 
-    /// <summary>Handles a timer. Returns false if this instance does not own it.</summary>
-    public bool TryExpire(ProcessTimer timer)
-    {
-        if (_keyStoreCaller?.Owns(timer) == true)
-        {
-            if (_keyStoreCaller.TryExpire(timer, out KvCallResult fetched))
-            {
-                OnKeysFetched(fetched);
-            }
-
-            return true;
-        }
-
-        if (_counterStoreCaller?.Owns(timer) != true)
-        {
-            return false;
-        }
-
-        if (_counterStoreCaller.TryExpire(timer, out KvCallResult bucketKey))
-        {
-            OnCounterReply(bucketKey);
-        }
-
-        return true;
-    }
-
-    private KvCaller CreateCaller(Component component, SimDuration timeout) =>
+    private PeerCaller CreateCaller(Component component, SimDuration timeout, Action<KvCallResult> onEnded) =>
         new(
             _context.Line,
             CandidateOrder.SortByProximity(_context.Self.Node.Place, _context.Number, component.Replicas),
             timeout,
+            onEnded,
             component.RouteFor(_context.Self, _context.Number, _context.Line, _context.Random)
         );
 

@@ -121,15 +121,6 @@ internal sealed class GatewayReplica(
     /// <inheritdoc/>
     protected override void OnReset(Connection connection) => _calls.TryReset(connection);
 
-    /// <inheritdoc/>
-    protected override void OnTimer(ProcessTimer timer)
-    {
-        if (!_checks.TryExpire(timer))
-        {
-            _calls.OnTimer(timer);
-        }
-    }
-
     private void HandleRequest(ProcessRef source, KvRequest request)
     {
         var job = new Job(source, request.WithoutDeadline(), Monotonic)

@@ -27,7 +27,7 @@ internal sealed class KeyRouterClient : IComponentClient
     {
         _routes = routes;
         _context = context;
-        _refusalTimers = new TimerPool<OpenCall>(context.Calls, "unrouted");
+        _refusalTimers = new TimerPool<OpenCall>(context.Calls, "unrouted", Refuse);
         context.KeepsSessions = true;
         foreach (Component store in stores)
         {
@@ -83,12 +83,9 @@ internal sealed class KeyRouterClient : IComponentClient
         && _callsByOperation.GetValueOrDefault(request.Operation)?.Store is { } store
         && store.Context.Client.TryHandle(target, KvReply.Unreachable(request));
 
-    public void OnTimer(ProcessTimer timer)
+    private void Refuse(OpenCall call)
     {
-        if (
-            _refusalTimers.TryTake(timer, out OpenCall? call)
-            && _callsByOperation.Remove(call!.Request.Operation)
-        )
+        if (_callsByOperation.Remove(call.Request.Operation))
         {
             var refusal = KvReply.Refused(call.Request.Operation, "no route matches the key");
             _context.Complete(new CallResult(call.Request, refusal, call.State));

@@ -43,7 +43,9 @@ public sealed class FailedOperationLawTests
     [Generator]
     public void A_failed_operation_never_takes_effect() => Law.AssertHolds(seed => Check(Generate(seed)));
 
-    /// <summary>The files have the text that these seeds gave when they failed, because the generator may change.</summary>
+    /// <summary>
+    /// The files have the text that these seeds gave when they failed, because the generator may change.
+    /// </summary>
     [SlowTheory]
     [InlineData(186)]
     [InlineData(363)]

@@ -42,7 +42,8 @@ public sealed class ForwardingLawTests
         IReadOnlyList<FaultKind> kinds = LabCatalog.Kinds.Faults;
         FaultKind fault = seed % 5 == 0 ? ReplicationLag.Kind : kinds[seed * 7919 % kinds.Count];
         string load =
-            "kind: visibility, clients: {edge: 3}, keys: {count: 3}, think: exponential(300ms), read-after: 50ms, starts: 3s, timeout: 1s";
+            "kind: visibility, clients: {edge: 3}, keys: {count: 3}, think: exponential(300ms), read-after: "
+            + "50ms, starts: 3s, timeout: 1s";
         var direct = new LawDesign([store], $"target: db, {load}")
         {
             DurationSeconds = 8,
@@ -82,7 +83,9 @@ public sealed class ForwardingLawTests
             Judge.Check(run.Workloads[0].Whole, model, JudgeOptions.Default) is Verdict.Violated ? 1 : 0
         );
 
-    /// <summary>Adds a service that chooses replicas as the clients do, unless the store's driver chooses them.</summary>
+    /// <summary>
+    /// Adds a service that chooses replicas as the clients do, unless the store's driver chooses them.
+    /// </summary>
     private static LawDesign BehindService(LawDesign direct, string? strategy)
     {
         LawDesign With(string options) =>

@@ -89,7 +89,9 @@ public sealed class RequestLawTests
         return new LawCase(differences.FirstOrDefault(), plain, varied);
     }
 
-    /// <summary>The other calls take a few milliseconds, which can move a request across an end of the outage.</summary>
+    /// <summary>
+    /// The other calls take a few milliseconds, which can move a request across an end of the outage.
+    /// </summary>
     private static (string Name, double Value, double Margin)[] Measure(string text, SurveySchedule times)
     {
         ScenarioCell cell = TestScenario.Load(text)[0];

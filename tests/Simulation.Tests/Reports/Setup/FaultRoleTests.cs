@@ -57,7 +57,8 @@ public sealed class FaultRoleTests
     public void A_replica_that_is_already_down_counts_for_no_side(string fault, string expected) =>
         SetupScreen
             .Of(
-                $"{FiveNodes}{Primary}faults: [{{id: first, at: 2s, inject: crash, nodes: [b]}}, {{id: f, at: 3s, inject: {fault}}}]"
+                $"{FiveNodes}{Primary}faults: [{{id: first, at: 2s, inject: crash, nodes: [b]}}, "
+                    + $"{{id: f, at: 3s, inject: {fault}}}]"
             )
             .Shows(expected);
 
@@ -136,7 +137,8 @@ public sealed class FaultRoleTests
     public void The_node_of_a_client_that_stays_with_it_is_pointed_out(string node)
     {
         Report report = SetupScreen.Run(
-            $"{FiveNodes}components: {{db: {{kind: kv-store, protocol: quorum}}}}\nfaults: [{{id: f, at: 3s, for: 2s, inject: crash, nodes: [{node}]}}]"
+            $"{FiveNodes}components: {{db: {{kind: kv-store, protocol: quorum}}}}\nfaults: "
+                + $"[{{id: f, at: 3s, for: 2s, inject: crash, nodes: [{node}]}}]"
         );
         WindowOutcome window = report.Runs[0].Workloads[0].Windows[1];
 

@@ -177,7 +177,8 @@ public sealed class ScreenCaseTests
     [Fact]
     public void A_design_that_adds_a_workload_keeps_the_rows_of_the_first() =>
         Assert.Equal(
-            "availability, a: availability, throughput, a: throughput, p50 latency, a: p50 latency, p99 latency, a: p99 latency",
+            "availability, a: availability, throughput, a: throughput, p50 latency, a: p50 latency, p99 "
+                + "latency, a: p99 latency",
             LabelsOf(
                 SetupScreen.Run(
                     """
@@ -247,7 +248,8 @@ public sealed class ScreenCaseTests
     {
         string screen = ScreenOf(
             SetupScreen.Run(
-                $"duration: 1s\ncomponents: {{web: {{kind: service, calls: [api]{caller}}}, api: {{kind: service, {callee}}}}}\n"
+                "duration: 1s\ncomponents: "
+                    + $"{{web: {{kind: service, calls: [api]{caller}}}, api: {{kind: service, {callee}}}}}\n"
                     + "workload: [{name: users, target: web, rate: 20/s}]"
             )
         );

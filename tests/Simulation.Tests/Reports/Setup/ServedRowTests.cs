@@ -16,7 +16,8 @@ public sealed class ServedRowTests
         SetupScreen
             .Of(SetupScreen.RunCase("three-way-split"))
             .Shows(
-                "Results\n served during 'cut' in a 100.0%\n served during 'cut' in b 0.0%\n served during 'cut' in c 0.0%\n"
+                "Results\n served during 'cut' in a 100.0%\n served during 'cut' in b 0.0%\n served during "
+                    + "'cut' in c 0.0%\n"
             );
 
     [Theory]
@@ -70,7 +71,8 @@ public sealed class ServedRowTests
     {
         string screen = SetupScreen.Of(
             Service
-                + "workload: [{name: users, target: api, rate: 50/s}]\nfaults: [{id: slow, at: 2s, for: 5s, inject: slow-service, service: api, add: 10ms}]"
+                + "workload: [{name: users, target: api, rate: 50/s}]\nfaults: [{id: slow, at: 2s, for: 5s, "
+                + "inject: slow-service, service: api, add: 10ms}]"
         );
 
         screen.Shows("Results\n served during 'slow' 100.0%\n");
@@ -82,7 +84,8 @@ public sealed class ServedRowTests
         SetupScreen
             .Of(
                 Service
-                    + "workload: [{name: users, target: api, rate: 50/s, timeout: 9s}]\nfaults: [{id: hang, at: 2s, for: 3s, inject: pause, service: api}]"
+                    + "workload: [{name: users, target: api, rate: 50/s, timeout: 9s}]\nfaults: [{id: hang, "
+                    + "at: 2s, for: 3s, inject: pause, service: api}]"
             )
             .Shows("served during 'hang' all, but late\n answered only after 'hang' 100.0%\n");
 

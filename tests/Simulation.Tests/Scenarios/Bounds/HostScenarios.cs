@@ -20,7 +20,9 @@ internal sealed record OptionHost(
     JsonObject? Original = null
 )
 {
-    /// <summary>Whether the original scenario has no obstacle, so that setting the option causes any that appears.</summary>
+    /// <summary>
+    /// Whether the original scenario has no obstacle, so that setting the option causes any that appears.
+    /// </summary>
     public bool IsSound =>
         Original is not null
         && !HostScenarios.Load(Original.ToJsonString()).Problems.Any(OptionVariant.IsObstacle);

@@ -31,7 +31,9 @@ public sealed class OptionBoundsTests
         ),
     ];
 
-    /// <summary>The sites of each numeric option. A record may be used in several places, and some reject part of it.</summary>
+    /// <summary>
+    /// The sites of each numeric option. A record may be used in several places, and some reject part of it.
+    /// </summary>
     private static readonly ILookup<(Type?, string), OptionSite> Shared = Numeric.ToLookup(DeclarationOf);
 
     private static readonly OptionSite[] Containers =

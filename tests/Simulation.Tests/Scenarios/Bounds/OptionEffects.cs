@@ -12,7 +12,9 @@ using Simulation.Stores.Failover;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 
-/// <summary>The result of giving an option different values. Among hosts, a later member outranks an earlier one.</summary>
+/// <summary>
+/// The result of giving an option different values. Among hosts, a later member outranks an earlier one.
+/// </summary>
 internal enum OptionEffect
 {
     /// <summary>There is no host, or unrelated problems keep the values from being compared.</summary>
@@ -111,7 +113,8 @@ internal static class OptionEffects
         var unreported = used.Where(one => !one.Variant.IsDiagnosed).ToArray();
         if (!isUnused && unreported.Length > 1 && host.IsSound)
         {
-            // A conflict between two keys is reported at either. A missing key only shows that the test's record is incomplete.
+            // A conflict between two keys is reported at either. A missing key only shows that the test's record is
+            // incomplete.
             unreported = Array.FindAll(unreported, one =>
                 one.Variant.Obstacles.All(problem => problem.Code == ProblemCode.MissingKey)
             );

@@ -178,7 +178,9 @@ public sealed class OptionValueTests
             : [sites.Key];
     }
 
-    /// <summary>A misspelled declaration is reported at a reference to it, by a message that suggests the typo.</summary>
+    /// <summary>
+    /// A misspelled declaration is reported at a reference to it, by a message that suggests the typo.
+    /// </summary>
     private static bool ReportsTypo(OptionVariant variant) =>
         variant.IsDiagnosed
         || variant.Result.Problems.Any(problem =>

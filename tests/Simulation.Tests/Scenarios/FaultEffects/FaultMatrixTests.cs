@@ -80,7 +80,9 @@ public sealed class FaultMatrixTests
     private static bool IsApplied(LoadedScenario loaded) =>
         loaded.Runs.Count > 0 && new ObservedRun(loaded).Result.Faults[^1].Status == FaultStatus.Applied;
 
-    /// <summary>Returns whether a problem rejects the fault for its target, and not for the way it is written.</summary>
+    /// <summary>
+    /// Returns whether a problem rejects the fault for its target, and not for the way it is written.
+    /// </summary>
     private static bool RejectsFault(FaultHost host, Problem problem) =>
         problem
             is {

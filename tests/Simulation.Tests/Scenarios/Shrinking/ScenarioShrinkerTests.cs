@@ -29,7 +29,8 @@ public sealed class ScenarioShrinkerTests
         string smallest = shrinker.Shrink(Noisy);
 
         Assert.StartsWith(
-            "scenario: v1\nname: noisy\nseed: 7\nfaults:\n  - inject: crash\nworkload:\n  - name: users\n    rate: 1/s\n",
+            "scenario: v1\nname: noisy\nseed: 7\nfaults:\n  - inject: crash\nworkload:\n  - name: users\n    "
+                + "rate: 1/s\n",
             smallest
         );
     }

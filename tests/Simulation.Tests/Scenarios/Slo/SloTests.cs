@@ -77,7 +77,8 @@ public sealed class SloTests
     }
 
     /// <summary>
-    /// The alert needs 2 s of outage. So it fires 2 s after the first outage, and not for the second, which lasts 0.5 s.
+    /// The alert needs 2 s of outage. So it fires 2 s after the first outage, and not for the second, which lasts 0.5
+    /// s.
     /// </summary>
     [Theory]
     [InlineData("", true)]
