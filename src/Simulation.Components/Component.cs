@@ -143,6 +143,12 @@ public sealed record Component(
     /// <summary>Whether it is an HTTP server, as a service, a gateway or an application is.</summary>
     internal bool ServesHttp { get; init; }
 
+    /// <summary>Returns what the component's usual client does after a refused connection.</summary>
+    internal RefusalRule RefusalRuleFor(Route route) =>
+        route.PicksPerCall || IsAnycast ? RefusalRule.Fail
+        : ServesHttp ? RefusalRule.TryOthers
+        : RefusalRule.Wait;
+
     /// <summary>Whether all its replicas share one anycast address.</summary>
     internal bool IsAnycast { get; init; }
 

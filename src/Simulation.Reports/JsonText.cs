@@ -64,6 +64,7 @@ internal static class JsonText
         return Encoding.UTF8.GetString(bytes.WrittenSpan);
     }
 
+    /// <summary>Writes a value of any supported type.</summary>
     /// <param name="rawPrefix">The line break before a raw value, which the writer omits in an array.</param>
     private static void Write(Utf8JsonWriter json, object? value, string rawPrefix = "")
     {

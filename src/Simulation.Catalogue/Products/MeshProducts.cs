@@ -341,7 +341,7 @@ internal static class MeshProducts
               web:
                 kind: service
                 calls: [api]
-                balance: {by: round-robin, check: {inter: 2s, fall: 3, rise: 2}}
+                balance: {by: round-robin, retries: 3, check: {by: connect, inter: 2s, fall: 3, rise: 2}}
             workload:
               - {name: users, target: web, rate: 100/s}
             """,
@@ -352,6 +352,8 @@ internal static class MeshProducts
                         Equivalent("inter", "check.inter"),
                         Equivalent("fall", "check.fall"),
                         Equivalent("rise", "check.rise"),
+                        Equivalent("retries", "retries"),
+                        Approximate("httpchk", "check.by", "write 'check: {by: http}'"),
                         Approximate(
                             "leastconn",
                             "by",
@@ -366,18 +368,7 @@ internal static class MeshProducts
             Version = "2.6",
             Gaps =
             [
-                ReportedByComponent(
-                    "Every check is an HTTP check, as with 'option httpchk'. The default check only opens a "
-                        + "connection, so it keeps a hung or overloaded server."
-                ),
-                ReportedByComponent(
-                    "If no server is up, all of them still get requests. HAProxy answers 503."
-                ),
-                ReportedByComponent(
-                    "A refused connection fails the call at once. With the default 'retries 3', HAProxy tries the "
-                        + "same server three more times, 1 s apart."
-                ),
-                ReportedByComponent(
+                Approximation(
                     "There is no key for 'option redispatch', which sends a refused connection to another server. "
                         + "Write 'policy: {retry: {retry-on: connect-failure, backoff: 0s}}'."
                 ),

@@ -15,8 +15,18 @@ internal sealed record CallContext(
     HostMonitor? SharedHosts = null
 )
 {
-    /// <summary>Sends a request to another component.</summary>
-    public void SendRequest(ProcessRef target, object request) => Send(target, request);
+    /// <summary>Sends a request to another component over a pooled TCP connection.</summary>
+    /// <param name="target">The called process.</param>
+    /// <param name="request">The request.</param>
+    /// <param name="timeout">How long the caller waits, which also limits the dial of a new connection.</param>
+    public void SendRequest(ProcessRef target, object request, SimDuration timeout)
+    {
+        (Address.CurrentProcess!.Connections ??= new()).Take(Hop?.Invoke(target) ?? target, request, Address.World.Loop.Now + timeout);
+        Send(target, request);
+    }
+
+    /// <summary>Returns the process to which <see cref="Send"/> delivers a target's messages, or is null.</summary>
+    public Func<ProcessRef, ProcessRef>? Hop { get; init; }
 
     /// <summary>The node's clock.</summary>
     public NodeClock Clock { get; } = Address.Node.Clock;

@@ -50,12 +50,6 @@ public sealed class ClientContext
     /// </summary>
     public string? Caller { get; init; }
 
-    /// <summary>
-    /// How long the client waits before it resends a lost request or leaves a lost replica. It waits for a slow replica
-    /// until the call's timeout. Default: 250 ms.
-    /// </summary>
-    public SimDuration AttemptTimeout { get; init; } = 250.Milliseconds;
-
     /// <summary>The client's random stream. By default, each client of each incarnation has its own.</summary>
     public RandomStream Random
     {

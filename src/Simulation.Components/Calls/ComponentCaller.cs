@@ -1,6 +1,5 @@
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
-using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
@@ -24,13 +23,11 @@ internal sealed class ComponentCaller
     /// <summary>Creates the client of one target.</summary>
     /// <param name="target">The component to call.</param>
     /// <param name="callContext">The calling process.</param>
-    /// <param name="attemptTimeout">See <see cref="ClientContext.AttemptTimeout"/>.</param>
     /// <param name="random">The stream from which the client's own streams are split.</param>
     /// <param name="onCompleted">Receives each result, with the request that was passed in.</param>
     public ComponentCaller(
         Component target,
         CallContext callContext,
-        SimDuration attemptTimeout,
         RandomStream random,
         Action<CallResult> onCompleted
     )
@@ -41,7 +38,6 @@ internal sealed class ComponentCaller
         _session = DriverSession.For(target);
         _context = new ClientContext(callContext.Address, OnCompleted)
         {
-            AttemptTimeout = attemptTimeout,
             Random = _isKeyValue ? random : random.Split($"client/{target.Name}"),
             Hosts = callContext.Hosts,
         };
@@ -85,12 +81,6 @@ internal sealed class ComponentCaller
         call.Writes?.Sent(sent);
         _client.Begin(_session?.Attach(sent) ?? sent, timeout, call);
     }
-
-    /// <summary>
-    /// Moves a key-value call to another replica after a refused connection. Returns false if it is not open.
-    /// </summary>
-    public bool TryHandleRefusal(ProcessRef target, KvRequest request) =>
-        _client.TryHandle(target, KvReply.Unreachable(request));
 
     private void OnCompleted(CallResult result)
     {

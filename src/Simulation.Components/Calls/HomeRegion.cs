@@ -6,19 +6,29 @@ using Simulation.Kernel.Topologies;
 
 namespace Simulation.Components.Calls;
 
-/// <summary>Reports the calls that one client sends to another region, if the product's own client would not.</summary>
+/// <summary>The region to whose endpoint one client of a product with regional endpoints is bound.</summary>
 internal sealed class HomeRegion
 {
     private const string PartName = "witness regions";
 
-    private readonly World _world;
-    private readonly string _component;
+    private readonly ProcessRef _client;
     private readonly RegionalEndpoints _endpoints;
-    private readonly string? _region;
+    private readonly ProcessRef[] _replicas;
     private ModelAssumption? _assumption;
+    private bool _isLost;
+    private bool _isRedirected;
 
-    private HomeRegion(World world, string component, RegionalEndpoints endpoints, string? region) =>
-        (_world, _component, _endpoints, _region) = (world, component, endpoints, region);
+    private HomeRegion(ProcessRef client, RegionalEndpoints endpoints, ProcessRef[] replicas)
+    {
+        (_client, _endpoints, _replicas) = (client, endpoints, replicas);
+        if (client.Node.IsClient)
+        {
+            OnFaultsChanged();
+            client.CurrentProcess!.ObserveFaults(OnFaultsChanged);
+        }
+    }
+
+    private Place Place => _replicas[0].Node.Place;
 
     /// <summary>Records that a region of a component serves no clients, so that it is no client's home.</summary>
     public static void Exclude(World world, string component, string region)
@@ -48,27 +58,47 @@ internal sealed class HomeRegion
         string? home = nearest
             .Select(replica => replica.Node.Place.Region)
             .FirstOrDefault(region => !IsExcluded(world, component, region));
-        return new HomeRegion(world, component, endpoints, home);
+        return new HomeRegion(client, endpoints, Array.FindAll(nearest, one => one.Node.Place.Region == home));
+    }
+
+    /// <summary>
+    /// Returns the only region that a call may use, or null for any. The users of a workload are redirected while their
+    /// region is lost, and return once it answers.
+    /// </summary>
+    /// <param name="read">The consistency that a read requests, or null.</param>
+    /// <param name="hosts">The client's host monitor.</param>
+    public string? RegionFor(RequestConsistency? read, HostMonitor hosts)
+    {
+        _isRedirected = _isRedirected && (_isLost || !Array.Exists(_replicas, hosts.AnswersHeartbeats));
+        return _isRedirected || !IsRegional(read) ? null : Place.Region;
     }
 
     /// <summary>Counts a call that a replica has answered, if that replica is in another region.</summary>
     /// <param name="read">The consistency that a read requests, or null.</param>
     public void OnServed(ProcessRef replica, RequestConsistency? read)
     {
-        bool isRegional = !_endpoints.AreOnlyForReaders || read?.From is ReadFrom.Replica or ReadFrom.Nearest;
-        if (!isRegional || replica.Node.Place.Region == _region)
+        if (!IsRegional(read) || replica.Node.Place.Region == Place.Region)
         {
             return;
         }
 
         _assumption ??= RunNotes
-            .Of(_world)
+            .Of(_client.World)
             .Assume(
                 ModelAssumption.OtherRegion,
-                $"Clients of '{_component}' sent requests to a region other than their nearest. {_endpoints.Rule} "
+                $"Clients of '{replica.Owner!.Component}' sent requests to a region other than their nearest. {_endpoints.Rule} "
                     + "Your application can send such requests only if it switches regions itself."
             );
         _assumption.Count++;
+    }
+
+    private bool IsRegional(RequestConsistency? read) =>
+        !_endpoints.AreOnlyForReaders || read?.From is ReadFrom.Replica or ReadFrom.Nearest;
+
+    private void OnFaultsChanged()
+    {
+        _isLost = _client.World.ActiveFaults.SelectRegionOf(Place, mustSpareClients: Place.Region == _client.Node.Place.Region);
+        _isRedirected |= _isLost;
     }
 
     private static bool IsExcluded(World world, string component, string region) =>

@@ -12,18 +12,8 @@ internal sealed class KeyValueClient : IComponentClient
 
     public KeyValueClient(Component target, ClientContext context)
     {
-        ProcessRef self = context.Address;
         _context = context;
-        _caller = new PeerCaller(
-            context.Calls,
-            CandidateOrder.SortByProximity(self.Node.Place, self.Index, target.Replicas),
-            context.AttemptTimeout,
-            Complete,
-            target.RouteFor(self, self.Index, context.Calls, context.Random)
-        )
-        {
-            AreReplicasIndependent = !target.IsDataStore,
-        };
+        _caller = KvCaller.For(context.Calls, target, context.Random, Complete);
     }
 
     public void Begin(KvRequest request, SimDuration timeout, object? state = null) =>
@@ -31,10 +21,7 @@ internal sealed class KeyValueClient : IComponentClient
 
     public void Cancel(int operation) => _caller.Withdraw(operation);
 
-    public bool TryHandle(ProcessRef source, object message) =>
-        message is IRoutingUpdate update
-            ? _caller.TryHandle(source, update)
-            : message is KvReply reply && _caller.TryHandle(source, reply);
+    public bool TryHandle(ProcessRef source, object message) => _caller.TryHandleMessage(source, message);
 
     private void Complete(KvCallResult result) =>
         _context.Complete(

@@ -1,6 +1,7 @@
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Calls;
@@ -19,11 +20,25 @@ internal class KvCaller(
     Route? route = null
 ) : PooledCaller<KvCall>(context, new(context, context.Address.Index, replicas, route ?? Route.ToAny))
 {
+    /// <summary>Creates the client of a component, which treats a refused connection as its real client does.</summary>
+    /// <param name="context">The calling process.</param>
+    /// <param name="target">The component.</param>
+    /// <param name="random">The stream for service discovery.</param>
+    /// <param name="onEnded">Receives the result of each call that is not withdrawn.</param>
+    public static KvCaller For(CallContext context, Component target, RandomStream random, Action<KvCallResult> onEnded)
+    {
+        ProcessRef self = context.Address;
+        Route route = target.RouteFor(self, self.Index, context, random);
+        return new(context, CandidateOrder.SortByProximity(self.Node.Place, self.Index, target.Replicas), onEnded, route)
+        {
+            AfterRefusal = target.RefusalRuleFor(route),
+        };
+    }
+
     /// <summary>Records the writes for the audit, or null if they are not audited.</summary>
     public WriteRecorder? Writes { get; init; }
 
-    /// <summary>What the client does after a refused connection.</summary>
-    public RefusalRule AfterRefusal { get; init; }
+    private RefusalRule AfterRefusal { get; init; }
 
     /// <summary>Starts a call.</summary>
     /// <param name="request">The request. Its operation must not already be open.</param>
@@ -65,24 +80,21 @@ internal class KvCaller(
         return true;
     }
 
-    /// <summary>
-    /// Handles the refusal of a sent message. Returns false if it is not the request of an open call.
-    /// </summary>
-    public bool TryHandleRefusal(ProcessRef target, object message) =>
-        message is KvRequest request && TryHandle(target, KvReply.Unreachable(request));
+    /// <summary>Handles a reply or a routing update. Returns false if it is not for this caller.</summary>
+    public bool TryHandleMessage(ProcessRef source, object message) =>
+        message is IRoutingUpdate update ? TryHandle(source, update) : message is KvReply reply && TryHandle(source, reply);
+
+    protected override bool TryHandleRefusal(ProcessRef target, object message) =>
+        message is KvRequest request
+        && Find(request.Operation)?.IsAwaiting(target) == true
+        && TryHandle(target, KvReply.Unreachable(request));
 
     protected virtual void OnBegun(KvCall call) { }
 
     protected override KvCall Create(ProcessTimer timer) => new(timer);
 
-    protected override void Transmit(KvCall call, ProcessRef replica)
-    {
-        call.Timer.Set(call.StartAttempt(replica, Now, call.TimeRemaining(Now)));
-        Context.SendRequest(replica, MessageFor(call));
-    }
-
-    protected KvRequest MessageFor(KvCall call) =>
-        Selector.OnSending(call.LastTarget!, call.Request.Sent(Now));
+    protected override object MessageFor(KvCall call) =>
+        Selector.OnSending(call.LastTarget!, Selector.Renew(call.Request).Sent(Now));
 
     protected override RefusalRule RuleFor(KvCall call, bool isRefusal) =>
         isRefusal ? AfterRefusal : RefusalRule.Wait;

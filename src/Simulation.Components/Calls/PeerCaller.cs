@@ -18,10 +18,9 @@ internal sealed class PeerCaller : KvCaller
         CallContext context,
         ProcessRef[] replicas,
         SimDuration checkInterval,
-        Action<KvCallResult> onEnded,
-        Route? route = null
+        Action<KvCallResult> onEnded
     )
-        : base(context, replicas, onEnded, route)
+        : base(context, replicas, onEnded)
     {
         _checkInterval = checkInterval;
         LostMessages.Subscribe(context.Address, OnLost);
@@ -31,8 +30,6 @@ internal sealed class PeerCaller : KvCaller
     /// How long a call continues while no replica works on it, as during a failover. Null means until its timeout.
     /// </summary>
     public SimDuration? OutageTimeout { get; init; }
-
-    public bool AreReplicasIndependent { get; init; } // STEP-A
 
     /// <summary>Sends an open call's request again because the server's own client has retried it.</summary>
     public void Repeat(KvRequest retry)
@@ -72,7 +69,7 @@ internal sealed class PeerCaller : KvCaller
                 .IsInProgressAt(
                     Context.Address,
                     call.LastTarget!,
-                    AreReplicasIndependent ? [] : Selector.ReplicasFor(call)
+                    Selector.ReplicasFor(call)
                 )
             && call.KeepWaiting(Now, _checkInterval) is { } wait
         )
@@ -84,6 +81,9 @@ internal sealed class PeerCaller : KvCaller
             base.OnDue(call);
         }
     }
+
+    /// <summary>Leaves refusals to the server, which wraps its requests.</summary>
+    protected override bool TryHandleRefusal(ProcessRef target, object message) => false;
 
     protected override KvCall Create(ProcessTimer timer) => new PeerCall(timer);
 

@@ -7,13 +7,21 @@ namespace Simulation.Components.Calls;
 internal sealed class ProcessClients : IProcessInterceptor
 {
     private readonly List<IComponentClient> _clients = [];
+    private readonly List<Func<ProcessRef, object, bool>> _refusalHandlers = [];
     private int _streamCount;
 
     /// <summary>Returns the clients of a process, creating the collection on first use.</summary>
     public static ProcessClients Of(Process process) =>
         (ProcessClients)(process.Interceptor ??= new ProcessClients());
 
-    public void Add(IComponentClient client) => _clients.Add(client);
+    public void Add(IComponentClient client)
+    {
+        _clients.Add(client);
+        WatchRefusals(client.TryHandleRefusal);
+    }
+
+    /// <summary>Offers each refused message to a handler, which returns whether it had sent the message.</summary>
+    public void WatchRefusals(Func<ProcessRef, object, bool> handler) => _refusalHandlers.Add(handler);
 
     /// <summary>Returns a new number for the name of a client's random stream.</summary>
     public int NextStream() => _streamCount++;
@@ -31,18 +39,8 @@ internal sealed class ProcessClients : IProcessInterceptor
         return false;
     }
 
-    public bool TryHandleRefusal(ProcessRef target, object message)
-    {
-        for (int i = 0; i < _clients.Count; i++)
-        {
-            if (_clients[i].TryHandleRefusal(target, message))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
+    public bool TryHandleRefusal(ProcessRef target, object message) =>
+        _refusalHandlers.Exists(handler => handler(target, message));
 
     public bool TryHandleConnection(Connection connection, object message)
     {

@@ -25,6 +25,7 @@ internal sealed class ReplicaChoice(
     private ProcessRef? _writeLeader;
     private SimTime _nextConfirmAt;
     private ProcessRef[]? _nearestRegion;
+    private ReplicaChoice? _regionalView;
     private Dictionary<RequestConsistency, ReplicaChoice>? _viewsByConsistency;
 
     /// <summary>The replicas, nearest first.</summary>
@@ -51,6 +52,12 @@ internal sealed class ReplicaChoice(
 
         return view;
     }
+
+    /// <summary>Returns the view of a client that may use only one region, which never changes.</summary>
+    public ReplicaChoice Within(string region) =>
+        _regionalView ??= Array.FindAll(candidates, one => one.Node.Place.Region == region) is [_, ..] local
+            ? new ReplicaChoice(local, hosts, number)
+            : this;
 
     /// <summary>Returns the replica for the first attempt of a request.</summary>
     public ProcessRef PickFirst(bool isRead) => OrPrimary(isRead, KnownLeader(isRead) ?? PickNearest());

@@ -27,9 +27,15 @@ internal sealed class ReplicaSelector(
         ? null
         : HomeRegion.Of(callContext.Address, nearest);
     private readonly RingDriver? _driver = RingDriver.Of(callContext.Address, number, nearest, route, use);
+    private readonly KeyRules _rules =
+        nearest[0].Owner?.Component is { } component && component != callContext.Address.Owner?.Component
+            ? KeyRules.Of(callContext.Address.World, component)
+            : KeyRules.Generic;
+    private StoreSessions? _sessions;
     private ReplicaChoice _defaultGroup = new(nearest, callContext.Hosts, number);
     private ShardChoices? _shards;
     private int _routeVersion;
+    private long _turn;
     private (ProcessOwner? Owner, WeakReads? Reads) _weak;
 
     private RandomStream WeakReadRandom =>
@@ -45,11 +51,15 @@ internal sealed class ReplicaSelector(
     /// <summary>Whether a roaming call goes through a virtual address, which does not check for dead hosts.</summary>
     public bool IsHttp { get; init; }
 
+    /// <summary>Whether the scenario says how many calls go to a random replica.</summary>
+    public bool HasRoam { get; init; }
+
     /// <summary>Begins a call and returns the replica for its first attempt.</summary>
     /// <param name="roam">A random number that selects the replica; null for the nearest.</param>
     public ProcessRef PickFirst(RoutedCall call, int? roam = null)
     {
         Begin(call);
+        call.IsRoaming = roam is not null;
         call.ConnectionDraw = IsHttp ? roam : null;
         return PickByToken(call)
             ?? route.Pick()
@@ -66,6 +76,9 @@ internal sealed class ReplicaSelector(
         : call.Plan is { IsEmpty: true } ? TokenAwarePolicy.NoNode
         : null;
 
+    /// <inheritdoc cref="StoreSessions.Renew"/>
+    public KvRequest Renew(KvRequest request) => _rules.RecognizesRetries ? request : (_sessions ??= new(CallIdAllocator.Of(callContext.Address.World))).Renew(request);
+
     /// <inheritdoc cref="RingDriver.OnSending"/>
     public KvRequest OnSending(ProcessRef replica, KvRequest request) =>
         _driver?.OnSending(replica, request) ?? request;
@@ -81,8 +94,8 @@ internal sealed class ReplicaSelector(
     public ProcessRef? RequiredReplica(RoutedCall call)
     {
         Begin(call);
-        return call.Shard is { } shard
-            ? PickFirstIn(shard.ForReads(call.ReadConsistency), call)
+        return call.Shard is not null
+            ? PickFirstIn(GroupOf(call), call)
             : GroupOf(call).KnownLeader(call.IsRead);
     }
 
@@ -164,6 +177,17 @@ internal sealed class ReplicaSelector(
                 break;
         }
 
+        if (call is { ConnectionDraw: not null, ReadConsistency.From: ReadFrom.Replica } && target is not null)
+        {
+            // The address of the readers does not list the primary, which knows nothing about their health.
+            do
+            {
+                target = PickNext(call);
+            } while (ReferenceEquals(target, source) && !route.PicksPerCall && group.Replicas.Count(one => !callContext.Hosts.IsDraining(one)) > 1);
+
+            return target;
+        }
+
         if (target is not null)
         {
             CircumstanceLog.RecordIfBehind(callContext.Address, source, target);
@@ -188,7 +212,7 @@ internal sealed class ReplicaSelector(
 
         if (!call.HasLeftGroup)
         {
-            GroupOf(call).OnServed(call.IsRead, replica, call.NeedsLeader);
+            GroupOf(call).OnServed(call.IsRead, replica, call.NeedsLeader || (_rules.RemembersPrimary && !call.IsRead));
         }
     }
 
@@ -210,6 +234,10 @@ internal sealed class ReplicaSelector(
         {
             _driver!.OnTimeout(call.LastTarget!);
         }
+        else if (Rotates)
+        {
+            callContext.Hosts.OnFailure(call.LastTarget!);
+        }
         else if (ChoosesHost(call))
         {
             GroupOf(call).OnTimeout(call.LastTarget!, call.IsRead);
@@ -222,11 +250,20 @@ internal sealed class ReplicaSelector(
     /// <summary>Records that a replica is shutting down.</summary>
     public void OnDraining(ProcessRef replica) => callContext.Hosts.OnDraining(replica);
 
+    private bool Rotates =>
+        _rules.RotatesCalls && !callContext.Address.Node.IsClient && !DriverOptions.AreWritten(callContext.Address.World);
+
     private bool ChoosesHost(RoutedCall call) => !route.PicksPerCall && call.ConnectionDraw is null;
 
     /// <summary>Returns the group's usual replica, or a random one of the nearest region for a weak read.</summary>
     private ProcessRef PickFirstIn(ReplicaChoice group, RoutedCall call)
     {
+        if (Rotates && group.KnownLeader(call.IsRead) is null)
+        {
+            IReadOnlyList<ProcessRef> members = group.EligibleReplicas(isLocal: true);
+            return members[(int)(_turn++ % members.Count)];
+        }
+
         ProcessRef usual = group.PickFirst(call.IsRead);
         return IsWeakRead(call, usual) ? DrawAmong(group.EligibleReplicas(isLocal: true), usual) : usual;
     }
@@ -239,6 +276,7 @@ internal sealed class ReplicaSelector(
         }
 
         return _weak.Reads is { } weak
+            && !(HasRoam && _rules.DrawsSecondaries)
             && call is { IsRead: true, KeyRequest: { } read }
             && weak.Includes(read, usual.Node);
     }
@@ -280,6 +318,14 @@ internal sealed class ReplicaSelector(
             );
         }
 
-        return (call.Shard ?? _defaultGroup).ForReads(call.ReadConsistency);
+        ReplicaChoice group = call.Shard ?? _defaultGroup;
+        return (RegionFor(call) is { } region ? group.Within(region) : group).ForReads(call.ReadConsistency);
+    }
+
+    /// <summary>Returns the region to which the product binds a call, unless the scenario says where it goes.</summary>
+    private string? RegionFor(RoutedCall call)
+    {
+        bool hasOwnRouting = call.IsRoaming || (use == DriverUse.Never && !callContext.Address.Node.IsClient);
+        return _driver is not null || hasOwnRouting ? null : _home?.RegionFor(call.ReadConsistency, callContext.Hosts);
     }
 }

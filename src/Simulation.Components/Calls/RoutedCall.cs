@@ -8,6 +8,9 @@ namespace Simulation.Components.Calls;
 /// <param name="timer">Fires when the call's next step is due.</param>
 internal abstract class RoutedCall(ProcessTimer timer) : OpenCall<ProcessRef>
 {
+    /// <summary>Whether the call's first attempt went to a random replica of any region.</summary>
+    public bool IsRoaming { get; set; }
+
     public ProcessTimer Timer => timer;
 
     /// <summary>The route over which the call was dispatched, or null before that.</summary>
@@ -17,7 +20,7 @@ internal abstract class RoutedCall(ProcessTimer timer) : OpenCall<ProcessRef>
     public abstract KvRequest? KeyRequest { get; }
 
     /// <summary>Whether the request is routed as a read.</summary>
-    public bool IsRead =>
+    public virtual bool IsRead =>
         KeyRequest is { } request ? KvFunctions.IsRead(request.Function) : ReadConsistency is not null;
 
     /// <summary>The consistency that a read requests. Null for a write, or if the store's settings apply.</summary>

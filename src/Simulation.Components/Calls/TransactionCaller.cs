@@ -1,4 +1,5 @@
 using Simulation.Components.Stores;
+using Simulation.Components.Stores.Levels;
 using Simulation.Components.Transactions;
 using Simulation.Components.Waits;
 using Simulation.Histories;
@@ -8,37 +9,22 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Calls;
 
 /// <summary>
-/// The database client that a simulated process uses to run transactions. It tries the nearest coordinator first
-/// and waits for a slow one. It tries another if the request or the coordinator is lost before any step has been
-/// answered. The owning process must pass replies and timers to it.
+/// The database client that a simulated process uses to run transactions. It tries the nearest coordinator first, and
+/// waits for its reply until the call's timeout. The owning process must pass replies and refusals to it.
 /// </summary>
 /// <param name="context">The owning process.</param>
 /// <param name="coordinators">The coordinators, nearest first; at least one.</param>
-/// <param name="attemptTimeout">The interval between checks whether an attempt is lost.</param>
+/// <param name="onEnded">Receives the result of each call that is not withdrawn.</param>
 internal sealed class TransactionCaller(
     CallContext context,
     ProcessRef[] coordinators,
-    SimDuration attemptTimeout,
     Action<TransactionCallResult> onEnded
-)
+) : PooledCaller<TransactionCall>(context, new(context, context.Address.Index, coordinators, Route.ToAny))
 {
-    private readonly Dictionary<int, TransactionCall> _callsByOperation = [];
-    private readonly Stack<TransactionCall> _callPool = new();
-    private readonly ReplicaChoice _coordinatorChoice = new(
-        coordinators,
-        context.Hosts,
-        context.Address.Index
-    );
-    private readonly HomeRegion? _home = HomeRegion.Of(context.Address, coordinators);
     private readonly HashSet<int> _writingTransactions = [];
 
     /// <summary>Records the transactions that write for the audit, or null if they are not audited.</summary>
     public WriteRecorder? Writes { get; init; }
-
-    public int CoordinatorCount => coordinators.Length;
-
-    /// <summary>Whether a call with this operation is open.</summary>
-    public bool IsOpen(int operation) => _callsByOperation.ContainsKey(operation);
 
     /// <summary>Starts or continues a transaction.</summary>
     /// <param name="request">The request. Its operation must not already be open.</param>
@@ -54,165 +40,101 @@ internal sealed class TransactionCaller(
         ProcessRef? coordinator = null
     )
     {
-        if (!_callPool.TryPop(out TransactionCall? call))
-        {
-            if (_callsByOperation.Count == 0)
-            {
-                LostMessages.Subscribe(context.Address, OnLost);
-            }
-
-            call = CreateCall();
-        }
-
         RecordSent(request);
+        TransactionCall call = Open(request.Operation, timeout, request.Waits);
         call.Request = request.End == TransactionEnd.None ? request with { ContinuesAtOnce = true } : request;
-        call.State = state;
-        call.Begin(context.Monotonic + timeout);
-        call.WatchDuplicates(context.Address);
-        call.Wait = request.Waits.BeginCall(context.Address, coordinators[0]);
-        call.Copies.Clear();
-        call.NeedsLeader = false;
-        _callsByOperation.Add(request.Operation, call);
+        (call.State, call.NeedsLeader) = (state, false);
         if (timeout <= SimDuration.Zero)
         {
             call.Timer.Set(timeout);
-            return;
         }
-
-        SendAttempt(call, coordinator ?? ChoiceFor(call).PickFirst(call.IsRead));
+        else
+        {
+            SendAttempt(call, coordinator ?? PickFirst(call));
+        }
     }
 
     /// <summary>Abandons a call. Returns its coordinator, or null if the call is not open.</summary>
     public ProcessRef? Withdraw(int operation) =>
-        _callsByOperation.TryGetValue(operation, out TransactionCall? call)
-            ? End(call, TransactionStatus.Unknown, call.LastTarget ?? coordinators[0], [], null).Coordinator
-            : null;
+        Find(operation) is { } call ? End(call, TransactionStatus.Unknown, [], null).Coordinator : null;
 
     /// <summary>Returns the next coordinator to try.</summary>
-    public ProcessRef NextCoordinator(ProcessRef coordinator) => _coordinatorChoice.PickAfter(coordinator);
+    public ProcessRef NextCoordinator(ProcessRef coordinator) =>
+        coordinators[(Array.IndexOf(coordinators, coordinator) + 1) % coordinators.Length];
 
-    /// <summary>Handles a reply. Returns true if it completed a call.</summary>
-    public bool TryHandle(ProcessRef source, TransactionReply reply, out TransactionCallResult end)
+    /// <summary>Handles a reply. Returns false if it is not for an open call.</summary>
+    public bool TryHandle(ProcessRef source, TransactionReply reply)
     {
-        end = default;
-        if (
-            !_callsByOperation.TryGetValue(reply.Operation, out TransactionCall? call)
-            || call.Request!.FirstStep != reply.FirstStep
-        )
+        if (Find(reply.Operation) is not { } call)
         {
             return false;
         }
 
-        call.Copies.Remove(source);
-        bool isFromLastTarget = ReferenceEquals(source, call.LastTarget);
-        if (reply.Status == TransactionStatus.Done)
+        if (call.Request.FirstStep == reply.FirstStep && call.IsAwaiting(source))
         {
-            context.Hosts.OnServed(source, call.IsRead);
-            _home?.OnServed(source, call.Request.ReplicaConsistency);
-            ChoiceFor(call).OnServed(call.IsRead, source, call.NeedsLeader);
-            end = End(call, TransactionStatus.Done, source, reply.Results, null) with
-            {
-                Position = reply.Position,
-                LastSource = reply.LastSource,
-            };
-            return true;
+            Handle(call, source, reply);
         }
 
-        if (!isFromLastTarget)
-        {
-            return false;
-        }
-
-        call.RecordReply();
-        if (reply.Status == TransactionStatus.Redirect && call.Request.FirstStep == 0)
-        {
-            call.NeedsLeader |= reply.Hint is null && call.IsAwaiting(source);
-            if (reply.Hint == RedirectHint.Unreachable)
-            {
-                context.Hosts.OnFailure(source);
-            }
-
-            FollowRedirect(call, source, reply.Target);
-            return false;
-        }
-
-        // An abort is not definite while an earlier coordinator that has not replied may still commit.
-        bool isAborted = reply.Status == TransactionStatus.Aborted && !call.MayCommit;
-        end = End(
-            call,
-            isAborted ? TransactionStatus.Aborted : TransactionStatus.Unknown,
-            source,
-            [],
-            reply.Reason
-        );
         return true;
     }
 
-    private TransactionCall CreateCall()
-    {
-        TransactionCall call = null!;
-        return call = new(context.CreateTimer("transaction", () =>
-            {
-                if (Expire(call, out TransactionCallResult end))
-                {
-                    onEnded(end);
-                }
-            }));
-    }
-
-    private bool Expire(TransactionCall call, out TransactionCallResult end)
-    {
-        end = default;
-        if (call.LastTarget is null)
-        {
-            end = End(
-                call,
-                TransactionStatus.Aborted,
-                _coordinatorChoice.PickFirst(isRead: false),
+    /// <summary>Tries another coordinator after a refused connection, unless the transaction has started.</summary>
+    protected override bool TryHandleRefusal(ProcessRef target, object message) =>
+        message is TransactionRequest request
+        && TryHandle(
+            target,
+            new TransactionReply(
+                request.Operation,
+                request.FirstStep,
+                request.FirstStep == 0 ? TransactionStatus.Redirect : TransactionStatus.Aborted,
                 [],
-                "its time was over"
-            );
-            return true;
-        }
+                null,
+                AbortReason.SessionLost
+            )
+            {
+                Hint = RedirectHint.Unreachable,
+            }
+        );
 
-        if (
-            call.IsWaiting
-            && call.Copies.IsInProgressAt(context.Address, call.LastTarget, call.IsRead ? [] : coordinators)
-            && call.KeepWaiting(context.Monotonic, attemptTimeout) is { } wait
-        )
-        {
-            call.Timer.Set(wait);
-            return false;
-        }
+    protected override TransactionCall Create(ProcessTimer timer) => new(timer);
 
-        if (call.IsWaiting)
-        {
-            ChoiceFor(call).OnTimeout(call.LastTarget, call.IsRead);
-        }
+    protected override object MessageFor(TransactionCall call) => call.Request;
 
-        if (call.Expire(context.Monotonic) != CallStep.GiveUp)
-        {
-            SendAttempt(
-                call,
-                call.Request!.FirstStep == 0
-                    ? _coordinatorChoice.PickAfter(call.LastTarget!)
-                    : call.LastTarget!
-            );
-            return false;
-        }
-
-        call.LastTarget.CurrentProcess?.OnMessageLost(
-            context.Address,
+    protected override void GiveUp(TransactionCall call)
+    {
+        call.LastTarget?.CurrentProcess?.OnMessageLost(
+            Context.Address,
             call.LastTarget,
-            new AbandonedTransaction(call.Request!)
+            new AbandonedTransaction(call.Request)
         );
         TransactionStatus status = call.MayCommit ? TransactionStatus.Unknown : TransactionStatus.Aborted;
-        end = End(call, status, call.LastTarget!, [], "the database is silent");
-        return true;
+        onEnded(End(call, status, [], call.LastTarget is null ? "its time was over" : "the database is silent") with { IsUnanswered = true });
     }
 
-    private ReplicaChoice ChoiceFor(TransactionCall call) =>
-        _coordinatorChoice.ForReads(call.Request!.ReplicaConsistency);
+    private void Handle(TransactionCall call, ProcessRef source, TransactionReply reply)
+    {
+        if (reply.Status == TransactionStatus.Done)
+        {
+            Selector.OnServed(call, source);
+            onEnded(
+                End(call, TransactionStatus.Done, reply.Results, null) with
+                {
+                    Position = reply.Position,
+                    LastSource = reply.LastSource,
+                }
+            );
+        }
+        else if (reply.Status == TransactionStatus.Redirect && call.Request.FirstStep == 0)
+        {
+            FollowRedirect(call, source, reply.Target, reply.Hint, "no primary is known");
+        }
+        else
+        {
+            call.RecordReply();
+            bool isAborted = reply.Status == TransactionStatus.Aborted && !call.MayCommit;
+            onEnded(End(call, isAborted ? TransactionStatus.Aborted : TransactionStatus.Unknown, [], reply.Reason));
+        }
+    }
 
     private void RecordSent(TransactionRequest request)
     {
@@ -240,88 +162,37 @@ internal sealed class TransactionCaller(
         }
     }
 
-    /// <summary>Calls the primary that a standby named, or backs off if it named none.</summary>
-    private void FollowRedirect(TransactionCall call, ProcessRef source, ProcessRef? primary)
-    {
-        ChoiceFor(call).ForgetLeader(call.IsRead, source);
-        switch (call.Redirect(source, primary, coordinators.Length))
-        {
-            case CallStep.AskNamed when context.Monotonic < call.Deadline:
-                SendAttempt(call, primary!);
-                break;
-            case CallStep.AskNamed or CallStep.Pause:
-                call.Timer.Set(
-                    call.BackOff(context.Monotonic, context.Hosts.Options.Backoff, isOutage: true)
-                );
-                break;
-        }
-    }
-
-    private void SendAttempt(TransactionCall call, ProcessRef coordinator)
-    {
-        bool isSent = call.Copies.TryAdd(coordinator);
-        SimDuration wait = call.StartAttempt(coordinator, context.Monotonic, attemptTimeout, isSent);
-        if (isSent)
-        {
-            context.Send(coordinator, call.Request!);
-        }
-
-        call.Timer.Set(wait);
-    }
-
-    private void OnLost(ProcessRef source, ProcessRef target, object message)
-    {
-        if (message is TransactionRequest request)
-        {
-            _callsByOperation.GetValueOrDefault(request.Operation)?.Copies.Remove(target);
-        }
-        else if (message is TransactionReply reply)
-        {
-            _callsByOperation.GetValueOrDefault(reply.Operation)?.Copies.Remove(source);
-        }
-    }
-
     private TransactionCallResult End(
         TransactionCall call,
         TransactionStatus status,
-        ProcessRef coordinator,
         IReadOnlyList<Value> results,
         string? reason
     )
     {
-        call.Timer.Cancel();
         bool isAsRequested =
             status == TransactionStatus.Done
-            || (call.Request!.End == TransactionEnd.Abort && reason == AbortReason.Requested);
-        call.Wait.End(isAsRequested ? null : reason ?? OpenWait.NoReply);
-        RecordCompleted(call.Request!, status);
-        var end = new TransactionCallResult(status, results, coordinator, reason, call.State);
-        _callsByOperation.Remove(call.Request!.Operation);
-        call.Request = null;
+            || (call.Request.End == TransactionEnd.Abort && reason == AbortReason.Requested);
+        Close(call.Request.Operation, isAsRequested ? null : reason ?? OpenWait.NoReply);
+        RecordCompleted(call.Request, status);
+        TransactionCallResult end = new(status, results, call.LastTarget ?? coordinators[0], reason, call.State);
         call.State = null;
-        _callPool.Push(call);
         return end;
     }
+}
 
-    private sealed class TransactionCall(ProcessTimer timer) : OpenCall<ProcessRef>
-    {
-        public ProcessTimer Timer => timer;
+/// <summary>A request of a transaction in flight.</summary>
+internal sealed class TransactionCall(ProcessTimer timer) : RoutedCall(timer)
+{
+    public override KvRequest? KeyRequest => null;
 
-        public SentCopies Copies { get; } = new();
+    public override RequestConsistency? ReadConsistency => Request.ReplicaConsistency;
 
-        public TransactionRequest? Request { get; set; }
+    public TransactionRequest Request { get; set; } = null!;
 
-        public object? State { get; set; }
+    public object? State { get; set; }
 
-        /// <summary>Whether a standby or follower may serve the transaction.</summary>
-        public bool IsRead => Request!.ReplicaConsistency is not null;
-
-        /// <inheritdoc cref="RoutedCall.NeedsLeader"/>
-        public bool NeedsLeader { get; set; }
-
-        /// <summary>Whether an unanswered attempt may still commit the transaction.</summary>
-        public bool MayCommit => Request!.End == TransactionEnd.Commit && IsInDoubt;
-    }
+    /// <summary>Whether an unanswered attempt may still commit the transaction.</summary>
+    public bool MayCommit => Request.End == TransactionEnd.Commit && IsInDoubt;
 }
 
 /// <summary>The result of a transaction call.</summary>
@@ -338,6 +209,9 @@ internal readonly record struct TransactionCallResult(
     object? State
 )
 {
+    /// <summary>Whether the call has timed out.</summary>
+    public bool IsUnanswered { get; init; }
+
     /// <inheritdoc cref="TransactionReply.Position"/>
     public long? Position { get; init; }
 

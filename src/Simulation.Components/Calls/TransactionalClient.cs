@@ -38,7 +38,6 @@ internal abstract class TransactionalClient : IComponentClient
         _caller = new TransactionCaller(
             context.Calls,
             CandidateOrder.SortByProximity(self.Node.Place, self.Index, coordinators),
-            context.AttemptTimeout * 2,
             OnStepsEnded
         );
     }
@@ -74,38 +73,8 @@ internal abstract class TransactionalClient : IComponentClient
         }
     }
 
-    public virtual bool TryHandle(ProcessRef source, object message)
-    {
-        if (message is not TransactionReply reply || !_caller.IsOpen(reply.Operation))
-        {
-            return false;
-        }
-
-        if (_caller.TryHandle(source, reply, out TransactionCallResult result))
-        {
-            OnStepsEnded(result);
-        }
-
-        return true;
-    }
-
-    /// <summary>Tries another coordinator after a refused connection, unless the transaction has started.</summary>
-    public bool TryHandleRefusal(ProcessRef target, object message) =>
-        message is TransactionRequest request
-        && TryHandle(
-            target,
-            new TransactionReply(
-                request.Operation,
-                request.FirstStep,
-                request.FirstStep == 0 ? TransactionStatus.Redirect : TransactionStatus.Aborted,
-                [],
-                null,
-                AbortReason.SessionLost
-            )
-            {
-                Hint = request.ReplicaConsistency is null ? null : RedirectHint.Unreachable,
-            }
-        );
+    public virtual bool TryHandle(ProcessRef source, object message) =>
+        message is TransactionReply reply && _caller.TryHandle(source, reply);
 
     /// <summary>Sends the first steps of a transaction. Returns false if the operation is not supported.</summary>
     protected abstract bool TryStart(OpenTransaction transaction);

@@ -65,9 +65,9 @@ internal sealed class DuplicateRequest(DuplicateRequestOptions options) : Fault
             context.Random,
             context.Effect.Of("request sent twice", "requests sent twice")
         );
-        _workload?.BeginDuplicating(_duplicator);
+        _workload?.Duplicators.Add(_duplicator);
     }
 
     /// <inheritdoc/>
-    public override void Heal(FaultContext context) => _workload?.EndDuplicating(_duplicator!);
+    public override void Heal(FaultContext context) => _workload?.Duplicators.Remove(_duplicator!);
 }

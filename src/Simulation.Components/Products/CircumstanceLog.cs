@@ -34,9 +34,6 @@ internal enum Circumstance
     /// <summary>A standby served such reads both before and after its group changed the primary.</summary>
     ReadAcrossFailover,
 
-    /// <summary>A replaced primary accepted a write from a client that had already written to a successor.</summary>
-    ReturnToReplacedPrimary,
-
     /// <summary>A cut-off node of a cluster refused a request, although another replica led its shard.</summary>
     RefusedAfterReplacement,
 

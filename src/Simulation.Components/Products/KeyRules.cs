@@ -13,7 +13,7 @@ internal sealed record KeyRules
     private const string PartPrefix = "key rules of ";
 
     /// <summary>The rules of a store that names no product.</summary>
-    public static KeyRules Generic { get; } = new();
+    public static KeyRules Generic { get; } = new() { RecognizesRetries = true };
 
     /// <summary>How rows with a time to live expire.</summary>
     public KeyExpiry Expiry { get; init; }
@@ -30,8 +30,8 @@ internal sealed record KeyRules
     /// <summary>Whether every update restarts a row's time to live, instead of keeping its expiry.</summary>
     public bool UpdatesRestartTtl { get; init; }
 
-    /// <summary>Whether a resent update of a counter, set or queue takes effect again.</summary>
-    public bool RepeatsUpdates { get; init; }
+    /// <summary>Whether the store applies a write once although its client retries it.</summary>
+    public bool RecognizesRetries { get; init; }
 
     /// <summary>Whether the real product also has locks that belong to a connection, which are not modelled.</summary>
     public bool HasAdvisoryLocks { get; init; }
@@ -44,6 +44,15 @@ internal sealed record KeyRules
     /// shows some writes a moment late.
     /// </summary>
     public bool SpreadsWeakReads { get; init; }
+
+    /// <summary>Whether a driver draws a secondary for each read that may use one, unless the workload roams.</summary>
+    public bool DrawsSecondaries { get; init; }
+
+    /// <summary>Whether a driver that has found a new primary never sends writes to the replaced one.</summary>
+    public bool RemembersPrimary { get; init; }
+
+    /// <summary>Whether an application's driver takes turns among all members that keep their connection.</summary>
+    public bool RotatesCalls { get; init; }
 
     /// <summary>How the product keeps a client in one region, or null if its clients may use any.</summary>
     public RegionalEndpoints? Endpoints { get; init; }
@@ -59,6 +68,13 @@ internal sealed record KeyRules
 
     /// <summary>Returns the rules of the product that a component names.</summary>
     public static KeyRules Of(ChosenProduct? product) =>
+        OfModel(product) is var rules && product is { ClientsFailOver: true } ? rules with { Endpoints = null } : rules;
+
+    /// <summary>Returns the rules of a store with one group. A primary and its standbys remember no requests.</summary>
+    public static KeyRules Of(ChosenProduct? product, bool hasPrimary) =>
+        product is null && hasPrimary ? Generic with { RecognizesRetries = false } : Of(product);
+
+    private static KeyRules OfModel(ChosenProduct? product) =>
         product?.Model?.KeyRules switch
         {
             null => Generic,

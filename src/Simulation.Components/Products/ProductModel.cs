@@ -143,6 +143,9 @@ internal sealed record ProductExpansion(string Protocol, object Options)
     /// <summary>Whether the scenario sets <c>queue</c> for a product that would otherwise throttle at once.</summary>
     public bool HasWrittenQueue { get; init; }
 
+    /// <summary>Whether a client uses another region when its own does not serve it.</summary>
+    public bool ClientsFailOver { get; init; }
+
     /// <summary>The commit order if the settings change that of the model, and otherwise null.</summary>
     public CommitOrder? Order { get; init; }
 
@@ -164,6 +167,9 @@ internal sealed record ChosenProduct(string Key, string Name, string Protocol)
 
     /// <inheritdoc cref="ProductExpansion.HasWrittenQueue"/>
     public bool HasWrittenQueue { get; init; }
+
+    /// <inheritdoc cref="ProductExpansion.ClientsFailOver"/>
+    public bool ClientsFailOver { get; init; }
 
     /// <inheritdoc cref="ProductExpansion.ProtocolRules"/>
     public object? ProtocolRules { get; init; }

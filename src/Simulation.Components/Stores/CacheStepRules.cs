@@ -3,12 +3,12 @@ using Simulation.Kernel;
 namespace Simulation.Components.Stores;
 
 /// <summary>What a service's cache step specifies for its lookup, fill and delete.</summary>
-/// <param name="HasOwnTimeout">
-/// Whether the timeout is written on the step. It then also applies to a node that refuses connections, as in a client
-/// that queues its commands while it reconnects.
+/// <param name="OutwaitsRefusals">
+/// Whether the lookup waits for its timeout after a refused connection, as a client does that queues its commands while
+/// it reconnects.
 /// </param>
 /// <param name="AwaitsFill">The step's <c>await-fill</c>, or null if it is not written.</param>
-internal readonly record struct CacheStepRules(bool HasOwnTimeout, bool? AwaitsFill)
+internal readonly record struct CacheStepRules(bool OutwaitsRefusals, bool? AwaitsFill)
 {
     /// <summary>Counts a fill or delete without a timely reply, for which its step was assumed not to wait.</summary>
     public static void CountUnawaited(World world) =>

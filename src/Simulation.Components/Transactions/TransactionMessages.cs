@@ -85,6 +85,9 @@ internal sealed record TransactionRequest(
     /// <inheritdoc cref="ITryRequest.TryId"/>
     internal int TryId { get; init; }
 
+    /// <summary>A number that tells this run of the transaction from the client's earlier ones.</summary>
+    internal int Restarts { get; init; }
+
     /// <summary>Whether the client has sent these steps before, and has closed that try without a reply.</summary>
     internal bool ReplacesEarlierTries { get; init; }
 

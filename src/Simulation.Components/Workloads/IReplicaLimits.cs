@@ -19,4 +19,7 @@ internal interface IReplicaLimits
 
     /// <summary>Estimates the inverse of the rate of requests that saturates a replica, or 0 without a limit.</summary>
     double BusySecondsOf(RequestType request, Node node);
+
+    /// <summary>Estimates the time that a request takes in an idle replica.</summary>
+    double ServiceSecondsOf(RequestType request) => 0;
 }

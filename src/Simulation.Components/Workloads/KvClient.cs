@@ -24,11 +24,6 @@ internal class KvClient(Workload workload, int number) : LoadClient<KvClient.Ope
 
         if (FindAwaiting(reply.Operation, reply.TryId) is { } open)
         {
-            if (reply.Status != KvStatus.Redirect)
-            {
-                Workload.Assumptions.CountIfLate(open.TryId, reply.TryId);
-            }
-
             HandleReply(open, source, (KvRequest)open.Request!, reply);
         }
     }

@@ -1,4 +1,6 @@
+using Simulation.Components.Calls;
 using Simulation.Components.Stores;
+using Simulation.Components.Transactions;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
@@ -21,22 +23,46 @@ internal abstract partial class LoadClient<TOpen>
         Transmit(open, replica, open.StartAttempt(replica, Monotonic, attemptTimeout));
     }
 
+    /// <summary>Starts an operation's transaction again, because the outcome of its commit is unknown.</summary>
+    protected virtual void RunAgain(TOpen open) { }
+
     /// <summary>Returns an operation's retry policy, or null for no retries.</summary>
     protected virtual RetryPlan? RetryPlanOf(TOpen open) => workload.Retry;
 
     /// <summary>Sends the request of an attempt that has started.</summary>
     protected virtual void Transmit(TOpen open, ProcessRef replica, SimDuration timeout)
     {
-        object message = open.MessageFor(TargetOf(open).SendsDeadlines ? timeout : null);
-        message = message is KvRequest request ? open.Target.Selector.OnSending(replica, request) : message;
-        SendOn(_connections.Take(replica));
-        Send(replica, message);
-        if (CanDuplicate)
+        object message = MessageFor(open, replica, timeout, open.TryId);
+        if (Plan.Transport == Transport.Tcp)
         {
-            open.AddDuplicates(workload.Duplicate(World, number, replica, message));
+            Calls.SendRequest(replica, message, timeout);
+        }
+        else
+        {
+            Send(replica, message);
+        }
+
+        for (int index = 0; CanDuplicate && index < workload.Duplicators.Count; index++)
+        {
+            if (workload.Duplicators[index].Draw(number))
+            {
+                // A copy is another request to a store that does not recognize retries.
+                int tryId = open.HasClosedTries ? open.TryId : World.Network.NextTryId();
+                workload.Duplicators[index].Send(Address, replica, MessageFor(open, replica, timeout, tryId));
+                open.AddDuplicates(1);
+            }
         }
 
         open.Timer.Set(timeout);
+    }
+
+    private static object MessageFor(TOpen open, ProcessRef replica, SimDuration timeout, int tryId)
+    {
+        Target target = TargetOf(open);
+        object message = open.RequestFor(target.SendsDeadlines ? timeout : null, tryId);
+        return target.Route.Wrap(
+            message is KvRequest request ? target.Selector.OnSending(replica, target.Selector.Renew(request)) : message
+        );
     }
 
     /// <summary>
@@ -97,7 +123,19 @@ internal abstract partial class LoadClient<TOpen>
 
         SimDuration pause = retry.PauseAfter(open.RetryCount, _jitterRandom);
         open.RetryCount++;
-        open.EndTry(World.Network.NextTryId(), retry.ClosesAttempts);
+        bool runsAgain =
+            !workload.KeyRules.RecognizesRetries
+            && open is { IsInDoubt: true, Request: TransactionRequest { End: TransactionEnd.Commit } };
+
+        // The results of two runs of a transaction must not mix.
+        bool isMidway = open.Request is TransactionRequest { FirstStep: > 0 };
+        open.EndTry(World.Network.NextTryId(), retry.ClosesAttempts || open.HasClosedTries || (runsAgain && isMidway));
+        if (runsAgain)
+        {
+            open.BeginConnection(CallIdAllocator.Of(World).Next());
+            RunAgain(open);
+        }
+
         workload.CountRetry();
         open.Timer.Set(open.Pause(Monotonic, pause));
         return true;

@@ -20,6 +20,7 @@ internal abstract partial class LoadClient<TOpen>
         ReplicaSelector selector = new(Calls, number, nearest, route, Plan.DriverUse)
         {
             IsHttp = component is not null && workload.UsesHttpFor(component),
+            HasRoam = Plan.HasRoam,
         };
         _targets.Add(new Target(this, selector, replicas, component));
         return _targets[^1];
@@ -61,7 +62,12 @@ internal abstract partial class LoadClient<TOpen>
             client.StartAttempt(call, replica);
 
         protected override RefusalRule RuleFor(TOpen call, bool isRefusal) =>
-            isRefusal && client.Plan.FailsFast ? RefusalRule.Fail : RefusalRule.Wait;
+            (isRefusal, client.Plan.WrittenFailFast) switch
+            {
+                (true, true) => RefusalRule.Fail,
+                (true, null) when component is not null => component.RefusalRuleFor(Route),
+                _ => RefusalRule.Wait,
+            };
 
         protected override void Fail(TOpen call, string reason) => client.RetryOrEnd(call);
 

@@ -23,7 +23,6 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     private readonly Stack<TOpen> _operationPool = new();
     private readonly List<Target> _targets = [];
     private RandomStream _jitterRandom = null!;
-    private readonly IdleConnections _connections = new(workload.Plan.Transport);
     private RetryBudget? _retryBudget;
     private Arrivals _arrivals = null!;
     private ClientMeters _meters = null!;
@@ -58,7 +57,6 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     /// <inheritdoc/>
     protected sealed override void OnMessage(ProcessRef source, object message)
     {
-        _connections.Return(source);
         if (message is not IRoutingUpdate directions)
         {
             OnReply(source, message);

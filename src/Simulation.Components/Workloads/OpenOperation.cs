@@ -18,6 +18,8 @@ internal class OpenOperation(ProcessTimer timer) : RoutedCall(timer)
     /// <summary>The request of the latest attempt that the client has closed, or null.</summary>
     private object? _closedRequest;
 
+    private (int Connection, int Restarts)? _rerun;
+
     /// <summary>The component that the operation calls.</summary>
     public IClientTarget Target { get; set; } = null!;
 
@@ -56,26 +58,35 @@ internal class OpenOperation(ProcessTimer timer) : RoutedCall(timer)
         Sessions?.ContinueAs(process);
     }
 
-    /// <summary>Returns the message for an attempt, wrapped by the route.</summary>
+    /// <summary>Returns the request of an attempt.</summary>
     /// <param name="timeLeft">The attempt's timeout, or null if the target does not use deadlines.</param>
-    public object MessageFor(SimDuration? timeLeft) =>
-        Target.Route.Wrap(
-            Request switch
+    /// <param name="tryId">The attempt's id.</param>
+    public object RequestFor(SimDuration? timeLeft, int tryId) =>
+        Request switch
+        {
+            KvRequest request when timeLeft is not null || tryId != 0 => request with
             {
-                KvRequest request when timeLeft is not null || TryId != 0 => request with
-                {
-                    TimeLeft = timeLeft,
-                    TryId = TryId,
-                    ReplacesEarlierTries = HasClosedTries,
-                },
-                TransactionRequest request when TryId != 0 => request with
-                {
-                    TryId = TryId,
-                    ReplacesEarlierTries = ReferenceEquals(request, _closedRequest),
-                },
-                _ => Request!,
-            }
-        );
+                TimeLeft = timeLeft,
+                TryId = tryId,
+                ReplacesEarlierTries = HasClosedTries,
+            },
+            TransactionRequest request when tryId != 0 => request with
+            {
+                TryId = tryId,
+                ReplacesEarlierTries = ReferenceEquals(request, _closedRequest),
+                Restarts = _rerun?.Restarts ?? 0,
+            },
+            _ => Request!,
+        };
+
+    /// <summary>The client number under which a coordinator knows the operation's transaction.</summary>
+    public int Connection => _rerun?.Connection ?? Process;
+
+    /// <summary>Whether an earlier run of the operation's transaction may have committed.</summary>
+    protected bool IsRerun => _rerun is not null;
+
+    /// <summary>Moves the operation to a connection on which its transaction is unknown.</summary>
+    public void BeginConnection(int connection) => _rerun = (connection, RetryCount);
 
     /// <summary>
     /// The <see cref="ITryRequest.TryId"/> of the current attempt, or of the next one during a backoff.
@@ -86,7 +97,7 @@ internal class OpenOperation(ProcessTimer timer) : RoutedCall(timer)
     public bool HasClosedTries => _closedRequest is not null;
 
     /// <summary>Starts the first attempt of a new operation.</summary>
-    public void ResetTries() => (RetryCount, TryId, _closedRequest) = (0, 0, null);
+    public void ResetTries() => (RetryCount, TryId, _closedRequest, _rerun) = (0, 0, null, null);
 
     /// <summary>Ends the current attempt. A redirect and the next steps of a transaction do not.</summary>
     /// <param name="nextTryId">The id of the next attempt.</param>

@@ -21,6 +21,8 @@ internal sealed class OpenTransaction(ProcessTimer timer, WrittenSize? written, 
     /// <inheritdoc cref="TransactionRequest.Consistency"/>
     public RequestConsistency? Consistency { get; init; }
 
+    public TransactionProgram Program { get; private set; } = null!;
+
     /// <summary>Whether some step has been answered.</summary>
     public bool HasProgressed => _state.ResultCount > 0;
 
@@ -31,11 +33,12 @@ internal sealed class OpenTransaction(ProcessTimer timer, WrittenSize? written, 
     public bool IsAborted { get; set; }
 
     /// <inheritdoc/>
-    public override bool MayTakeEffect => IsCommitRequested && !IsAborted && IsInDoubt;
+    public override bool MayTakeEffect => IsRerun || (IsCommitRequested && !IsAborted && IsInDoubt);
 
     /// <summary>Starts a new transaction.</summary>
     public void BeginProgram(TransactionProgram program)
     {
+        Program = program;
         _state.Begin(program);
         _sentStepCount = 0;
         _isReadOnly =
@@ -66,7 +69,7 @@ internal sealed class OpenTransaction(ProcessTimer timer, WrittenSize? written, 
             end = TransactionEnd.Commit;
         }
 
-        return new TransactionRequest(Operation, Process, first, _state.StepsFrom(first, _sentStepCount), end)
+        return new TransactionRequest(Operation, Connection, first, _state.StepsFrom(first, _sentStepCount), end)
         {
             Waits = Wait.Request,
             Consistency = Consistency,
@@ -77,7 +80,7 @@ internal sealed class OpenTransaction(ProcessTimer timer, WrittenSize? written, 
 
     /// <summary>Returns a request to abort the transaction.</summary>
     public TransactionRequest CreateAbortRequest() =>
-        new(Operation, Process, _sentStepCount, [], TransactionEnd.Abort);
+        new(Operation, Connection, _sentStepCount, [], TransactionEnd.Abort);
 
     /// <summary>Records the results of the last request.</summary>
     public void AddResults(IReadOnlyList<Value> results)

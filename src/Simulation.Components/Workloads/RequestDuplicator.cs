@@ -25,24 +25,22 @@ internal sealed class RequestDuplicator(
     /// <summary>Whether a client has sent a request that could have been duplicated.</summary>
     public bool HasSeenRequests => _randomByClient.Count > 0;
 
-    /// <summary>
-    /// Decides at random whether to duplicate a request. If so, schedules the copy and returns true.
-    /// </summary>
-    public bool TryDuplicate(World world, int client, ProcessRef source, ProcessRef target, object request)
+    /// <summary>Decides at random whether to duplicate a client's request.</summary>
+    public bool Draw(int client)
     {
         while (_randomByClient.Count <= client)
         {
             _randomByClient.Add(random.Split($"client/{_randomByClient.Count}"));
         }
 
-        if (!share.Happens(_randomByClient[client]))
-        {
-            return false;
-        }
+        return share.Happens(_randomByClient[client]);
+    }
 
+    /// <summary>Schedules the copy of a request.</summary>
+    public void Send(ProcessRef source, ProcessRef target, object request)
+    {
         duplicates.Add();
-        world.Loop.After(after, new SecondCopy(world, source, target, request));
-        return true;
+        source.World.Loop.After(after, new SecondCopy(source.World, source, target, request));
     }
 
     private sealed class SecondCopy(World world, ProcessRef source, ProcessRef target, object request)

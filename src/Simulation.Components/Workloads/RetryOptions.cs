@@ -5,7 +5,7 @@ using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Workloads;
 
-/// <summary>A workload's retry policy. A retry reuses the operation's sequence number.</summary>
+/// <summary>A workload's retry policy.</summary>
 public sealed record RetryOptions
 {
     [Option("The maximum number of retries after the first attempt.", Min = "1")]
@@ -14,15 +14,17 @@ public sealed record RetryOptions
 
     [Option(
         "The timeout of each attempt, including the last. The client ignores a later reply. Without this key, it "
-            + "retries after 250ms but still accepts a reply to an earlier attempt."
+            + "retries after the workload's 'timeout' divided by the number of attempts, or after 250ms if that is longer, but still accepts a reply to an earlier attempt."
     )]
     [AlsoWritten("per-try-timeout")]
     [Decision]
     public SimDuration AttemptTimeout
     {
-        get => WrittenAttemptTimeout ?? RetryPlan.DefaultAttemptTimeout;
+        get => WrittenAttemptTimeout ?? ShortestDefaultWait;
         init => WrittenAttemptTimeout = value;
     }
+
+    internal static SimDuration ShortestDefaultWait => 250.Milliseconds;
 
     /// <summary>The <c>attempt-timeout</c> that the scenario sets, or null.</summary>
     internal SimDuration? WrittenAttemptTimeout { get; private init; }

@@ -51,7 +51,6 @@ internal class StatementClient(Workload workload, int number) : KvClient(workloa
         switch (reply.Status)
         {
             case TransactionStatus.Done:
-                Workload.Assumptions.CountIfLate(open.TryId, reply.TryId);
                 Advance(open, source, reply.Results);
                 break;
             case TransactionStatus.Aborted:
@@ -82,6 +81,9 @@ internal class StatementClient(Workload workload, int number) : KvClient(workloa
             base.OnRefused(target, message);
         }
     }
+
+    /// <inheritdoc/>
+    protected override void RunAgain(OpenRequest open) => SetRequest(open, RequestOf(open));
 
     /// <inheritdoc/>
     protected override bool CanChangeReplica(OpenRequest open) =>
@@ -145,7 +147,7 @@ internal class StatementClient(Workload workload, int number) : KvClient(workloa
 
         /// <inheritdoc/>
         public override bool MayTakeEffect =>
-            Transaction.End == TransactionEnd.Commit && !HasNoEffect && IsInDoubt;
+            IsRerun || (Transaction.End == TransactionEnd.Commit && !HasNoEffect && IsInDoubt);
 
         /// <summary>Creates the first request of an operation's transaction.</summary>
         public void BeginStatement(KvRequest statement, Workload workload)
@@ -153,7 +155,7 @@ internal class StatementClient(Workload workload, int number) : KvClient(workloa
             Statement = statement;
             HasNoEffect = false;
             Progress = new KeyTransaction(statement, workload.KeyRules, workload.WritesIndexRows);
-            Request = new TransactionRequest(Operation, Process, 0, Progress.Steps, Progress.End)
+            Request = new TransactionRequest(Operation, Connection, 0, Progress.Steps, Progress.End)
             {
                 Waits = statement.Waits,
                 ContinuesAtOnce = true,

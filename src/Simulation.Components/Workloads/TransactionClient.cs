@@ -62,6 +62,13 @@ internal sealed class TransactionClient(Workload workload, int number)
     }
 
     /// <inheritdoc/>
+    protected override void RunAgain(OpenTransaction open)
+    {
+        open.BeginProgram(open.Program);
+        open.Request = open.NextRequest(Plan.Shape);
+    }
+
+    /// <inheritdoc/>
     protected override Value AttemptedValue(OpenTransaction open) => open.ToHistorySteps();
 
     /// <inheritdoc/>
@@ -82,7 +89,6 @@ internal sealed class TransactionClient(Workload workload, int number)
         switch (reply.Status)
         {
             case TransactionStatus.Done:
-                Workload.Assumptions.CountIfLate(open.TryId, reply.TryId);
                 Advance(open, source, reply.Results);
                 break;
             case TransactionStatus.Aborted:

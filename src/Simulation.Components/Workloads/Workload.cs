@@ -16,7 +16,6 @@ internal sealed class Workload
     private readonly KeyTable<string> _keyNames;
     private string[]? _sortedKeys;
     private readonly List<(RetryPlan Plan, FaultEffect.Tally Repeated)> _retryStorms = [];
-    private readonly List<RequestDuplicator> _duplicators = [];
 
     private Workload(
         World world,
@@ -28,7 +27,6 @@ internal sealed class Workload
     {
         RouteOf = routeOf;
         Plan = plan;
-        Assumptions = new ClientAssumptions(RunNotes.Of(world), plan);
         Recorder = recorder;
         Runs = plan.Function is null ? null : new HistoryRecorder(plan.Name);
         Replicas = replicas;
@@ -55,8 +53,6 @@ internal sealed class Workload
     public ulong LoadFingerprint => Source.Fingerprint;
 
     internal HistoryRecorder Recorder { get; }
-
-    internal ClientAssumptions Assumptions { get; }
 
     /// <summary>Records each run of the script's function, or null if the workload has none.</summary>
     internal HistoryRecorder? Runs { get; }
@@ -202,7 +198,7 @@ internal sealed class Workload
     internal static Workload? Find(World world, string name) => world.Installed<Workload>(PartName(name));
 
     /// <summary>Returns whether the clients cannot choose the replica of a new connection to a component.</summary>
-    internal bool UsesHttpFor(Component target) => target.ServesHttp && (Plan.FailsFast || target.IsAnycast);
+    internal bool UsesHttpFor(Component target) => Plan.FailsFast || (target.ServesHttp && target.IsAnycast);
 
     /// <summary>The current retry policy, or null for no retries.</summary>
     internal RetryPlan? Retry => _retryStorms.Count > 0 ? _retryStorms[^1].Plan : Plan.Retry;
@@ -218,25 +214,8 @@ internal sealed class Workload
     internal void EndStorm(RetryPlan plan) =>
         _retryStorms.RemoveAll(storm => ReferenceEquals(storm.Plan, plan));
 
-    /// <summary>Starts duplicating requests.</summary>
-    internal void BeginDuplicating(RequestDuplicator duplicator) => _duplicators.Add(duplicator);
-
-    /// <summary>Stops duplicating requests.</summary>
-    internal void EndDuplicating(RequestDuplicator duplicator) => _duplicators.Remove(duplicator);
-
-    /// <summary>
-    /// Applies the active duplicate-request faults to a request, and returns the number of extra copies.
-    /// </summary>
-    internal int Duplicate(World world, int client, ProcessRef target, object request)
-    {
-        int copies = 0;
-        foreach (RequestDuplicator duplicator in _duplicators)
-        {
-            copies += duplicator.TryDuplicate(world, client, _clients[client], target, request) ? 1 : 0;
-        }
-
-        return copies;
-    }
+    /// <summary>The active duplicate-request faults.</summary>
+    internal List<RequestDuplicator> Duplicators { get; } = [];
 
     /// <summary>Counts a retry toward the effect of the active retry storm, if any.</summary>
     internal void CountRetry()

@@ -203,7 +203,7 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
 
     [Option(
         "The percentage of operations that go to a random replica instead of the nearest. With 'fail-fast', "
-            + "they also go to the dead replicas of a service, gateway or application.",
+            + "they also go to dead replicas.",
         Min = "0%",
         Max = "100%"
     )]
@@ -219,11 +219,18 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
 
     [Option(
         "The timeout of an operation, including retries. An operation that gets no reply in time counts as "
-            + "failed, with an unknown outcome.",
+            + "failed, with an unknown outcome. Without 'rate', the default is at least ten times the latency that the clients and the service times imply.",
         Max = "365d"
     )]
     [MainFact]
-    public SimDuration Timeout { get; init; } = 1.Seconds;
+    public SimDuration Timeout
+    {
+        get => WrittenTimeout ?? 1.Seconds;
+        init => WrittenTimeout = value;
+    }
+
+    /// <summary>The <c>timeout</c> that the scenario sets, or null.</summary>
+    internal SimDuration? WrittenTimeout { get; private init; }
 
     [Option(
         "The producer's batching, acknowledgement and retry settings, for kind messages.",
@@ -236,8 +243,7 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
     public RetryOptions? Retry { get; init; }
 
     [Option(
-        "Whether a refused connection fails the attempt, as in an HTTP client. If false, the client keeps "
-            + "trying replicas until 'timeout', as a database driver does."
+        "Whether a refused connection fails the attempt. If false, the client keeps trying replicas until 'timeout'. By default, the client of a store or broker keeps trying, and an HTTP client tries each replica once."
     )]
     public bool FailFast
     {
@@ -249,10 +255,9 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
     internal bool? WrittenFailFast { get; private init; }
 
     [Option(
-        "The transport between clients and the component. 'datagrams' never retransmits a lost message. 'tcp' "
-            + "retransmits after 200 ms and doubles the delay each time. 'simlab real' simulates tcp."
+        "The transport between clients and the component. 'tcp' retransmits a lost message after 200 ms and doubles the delay each time. 'datagrams' never retransmits."
     )]
-    public Transport Transport { get; init; }
+    public Transport Transport { get; init; } = Transport.Tcp;
 
     /// <summary>Whether the workload is a one-off job, whose function runs once at <see cref="Starts"/>.</summary>
     internal bool RunsOnce => this is { Run: not null, Rate: null, Think: null };

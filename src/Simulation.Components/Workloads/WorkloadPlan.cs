@@ -75,6 +75,14 @@ internal sealed record WorkloadPlan
     /// <summary>The retry policy for attempts that time out or are refused, or null for no retries.</summary>
     public RetryPlan? Retry { get; init; }
 
+    /// <summary>Returns the plan with another timeout, of which each attempt gets its part by default.</summary>
+    public WorkloadPlan WithTimeout(SimDuration timeout) =>
+        this with
+        {
+            Timeout = timeout,
+            Retry = Retry is null ? null : Retry with { DefaultAttemptTimeout = SimDuration.Max(timeout / (Retry.Count + 1L), RetryOptions.ShortestDefaultWait) },
+        };
+
     /// <summary>The producer settings for the <c>messages</c> workload.</summary>
     public ProducerOptions Producer { get; init; } = new();
 
@@ -91,7 +99,7 @@ internal sealed record WorkloadPlan
     internal bool? WrittenFailFast { get; init; }
 
     /// <summary>The transport between the clients and the target.</summary>
-    public Transport Transport { get; init; }
+    public Transport Transport { get; init; } = Transport.Tcp;
 
     /// <summary>The fraction of operations that go to a random replica instead of the nearest.</summary>
     public Ratio Roam { get; init; }
@@ -222,7 +230,7 @@ internal sealed record RetryPlan
 
     /// <summary>
     /// The timeout of one attempt. If it is set, it closes the attempt, so that a later reply is ignored. The default
-    /// of 250 ms only starts the next attempt.
+    /// only starts the next attempt.
     /// </summary>
     public SimDuration AttemptTimeout
     {
@@ -230,7 +238,8 @@ internal sealed record RetryPlan
         init => WrittenAttemptTimeout = value;
     }
 
-    internal static SimDuration DefaultAttemptTimeout => 250.Milliseconds;
+    /// <summary>The time after which an attempt without a timeout of its own is sent again.</summary>
+    internal SimDuration DefaultAttemptTimeout { get; init; } = RetryOptions.ShortestDefaultWait;
 
     /// <summary>The <see cref="AttemptTimeout"/> that was set, or null.</summary>
     internal SimDuration? WrittenAttemptTimeout { get; init; }

@@ -124,7 +124,6 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
     {
         if (
             message is KvRequest request
-            && !_storeCaller.TryHandleRefusal(target, request)
             && _pendingByOperation.Remove(request.Operation, out PendingCacheRequest? forwarded)
         )
         {
@@ -132,13 +131,18 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
             forwarded.Wait.End(KvReply.ConnectionRefused(request).Reason);
             Bypass(forwarded);
         }
+        else if (message is KvRequest direct)
+        {
+            _directCalls.OnRefused(target, direct);
+        }
         else if (
             message is CacheMessage.Get get
             && _pendingByCallId.TryGetValue(get.Call, out PendingCacheRequest? pending)
-            && _options.ShortensWaitOnRefusal(pending.Request)
+            && !pending.Request.CacheStep.OutwaitsRefusals
         )
         {
-            pending.Timer!.Set(_options.Timeout);
+            pending.Wait.End(Caller<KvCall>.ConnectionRefused);
+            pending.Timer!.Set(SimDuration.Zero);
         }
         else if (
             ((message as CacheMessage.Set)?.Receipt ?? (message as CacheMessage.Delete)?.Receipt) is

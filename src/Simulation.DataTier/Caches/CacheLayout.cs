@@ -79,7 +79,7 @@ internal sealed class CacheLayout(CacheOptions options, CacheMetrics metrics, Co
         CallContext callContext,
         RandomStream random,
         Action<CallResult> onCompleted
-    ) => new(store, callContext, options.StoreTimeout / 4, random, onCompleted) { Writes = StoreWrites };
+    ) => new(store, callContext, random, onCompleted) { Writes = StoreWrites };
 
     /// <summary>The tables of all cache nodes that have ever started, in node order.</summary>
     public IEnumerable<(Node Node, CacheTable Table)> Tables =>

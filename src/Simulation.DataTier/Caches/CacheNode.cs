@@ -187,7 +187,7 @@ internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperatio
     /// </summary>
     protected override void OnRefused(ProcessRef target, object message)
     {
-        if (message is KvRequest request && !_storeCaller.TryHandleRefusal(target, request))
+        if (message is KvRequest request)
         {
             OnMessage(target, KvReply.Unreachable(request));
         }
@@ -208,7 +208,7 @@ internal sealed class CacheNode(CacheLayout layout) : Process, IExecutesOperatio
         }
         else if (receipt is { } unawaited)
         {
-            layout.UnawaitedUpdates.OnApplied(World, unawaited.Operation);
+            layout.UnawaitedUpdates.OnEnded(World, unawaited.Operation);
         }
     }
 

@@ -360,13 +360,6 @@ internal sealed record CacheOptions : IValidatedOptions, IConditionalOptions, IC
             : Timeout;
 
     /// <summary>
-    /// Returns whether a refused connection cuts the wait for a cache node short, to <see cref="Timeout"/>. A timeout
-    /// that a step inherits from its service is meant for calls that may still be answered.
-    /// </summary>
-    internal bool ShortensWaitOnRefusal(KvRequest request) =>
-        !request.CacheStep.HasOwnTimeout && LookupTimeoutFor(request) > Timeout;
-
-    /// <summary>
     /// Returns whether an entry must be revalidated. Without a validity period it always must, even if its age is
     /// negative because the clock has jumped back.
     /// </summary>

@@ -24,7 +24,7 @@ internal sealed class DirectCacheCalls(
     private readonly Dictionary<int, DirectCall> _callsByOperation = [];
     private bool _hasBegun;
 
-    private TimerPool<DirectCall> Timers => field ??= new(context, "cache", TimeOut);
+    private TimerPool<DirectCall> Timers => field ??= new(context, "cache", call => OnFailure(call, isRefused: false));
 
     public void Begin(ProcessRef client, KvRequest request)
     {
@@ -64,7 +64,17 @@ internal sealed class DirectCacheCalls(
         return true;
     }
 
-    private void TimeOut(DirectCall call)
+    /// <summary>Ends the wait for a cache node that has refused the connection.</summary>
+    public void OnRefused(ProcessRef node, KvRequest request)
+    {
+        if (_callsByOperation.TryGetValue(request.Operation, out DirectCall? call) && call is { Reply: null } && call.Awaited[0] == node)
+        {
+            Timers.Stop(call.Timer!);
+            OnFailure(call, isRefused: true);
+        }
+    }
+
+    private void OnFailure(DirectCall call, bool isRefused)
     {
         KvRequest request = call.Request;
         if (call.Reply is { } reply)
@@ -85,8 +95,8 @@ internal sealed class DirectCacheCalls(
         {
             End(
                 call,
-                call.IsRead
-                    ? KvReply.Refused(request.Operation, TimedOut)
+                isRefused ? KvReply.Refused(request.Operation, "the cache node refused the connection")
+                    : call.IsRead ? KvReply.Refused(request.Operation, TimedOut)
                     : KvReply.Unknown(request.Operation, TimedOut)
             );
         }

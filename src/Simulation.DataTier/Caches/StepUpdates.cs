@@ -2,6 +2,7 @@ using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 
 namespace Simulation.DataTier.Caches;
 
@@ -65,12 +66,10 @@ internal sealed class StepUpdates(
     /// <summary>Handles a refused connection as a lookup does.</summary>
     public void OnRefused(ProcessRef target, UpdateReceipt receipt)
     {
-        if (
-            FindAwaiting(target, receipt.Operation) is { } pending
-            && layout.Options.ShortensWaitOnRefusal(pending.Request)
-        )
+        layout.UnawaitedUpdates.OnEnded(context.Address.World, receipt.Operation);
+        if (FindAwaiting(target, receipt.Operation) is { Request.CacheStep.OutwaitsRefusals: false } pending)
         {
-            pending.Timer!.Set(layout.Options.Timeout);
+            pending.Timer!.Set(SimDuration.Zero);
         }
     }
 

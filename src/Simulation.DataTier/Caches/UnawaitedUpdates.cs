@@ -21,8 +21,8 @@ internal sealed class UnawaitedUpdates
         _deadlines.Enqueue((operation, world.Loop.Now + timeout));
     }
 
-    /// <summary>Records that a cache node has handled an update.</summary>
-    public void OnApplied(World world, int operation)
+    /// <summary>Records that a cache node has handled or refused an update.</summary>
+    public void OnEnded(World world, int operation)
     {
         CountOverdue(world);
         _unapplied.Remove(operation);

@@ -34,7 +34,7 @@ internal sealed class DerivedApplication(DerivedLayout layout) : Process
     {
         TakeRole("application");
         var callContext = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
-        _sourceCaller = layout.CreateSourceCaller(callContext, Address, OnSourceSilent, isAudited: true);
+        _sourceCaller = layout.CreateSourceCaller(callContext, Address, OnSourceResult, isAudited: true);
         _sinkCaller = layout.CreateCaller(layout.Sink, callContext, Random, OnSinkCallEnded);
         _keyCaller = layout.Source.IsKeyValue
             ? layout.CreateCaller(layout.Source, callContext, Random, OnKeyCallEnded)
@@ -60,9 +60,8 @@ internal sealed class DerivedApplication(DerivedLayout layout) : Process
                 }
 
                 break;
-            case TransactionReply reply
-                when _sourceCaller.TryHandle(source, reply, out TransactionCallResult end):
-                OnSourceCallEnded(end);
+            case TransactionReply reply:
+                _sourceCaller.TryHandle(source, reply);
                 break;
         }
     }
@@ -76,9 +75,13 @@ internal sealed class DerivedApplication(DerivedLayout layout) : Process
         }
     }
 
-    private void OnSourceSilent(TransactionCallResult end)
+    private void OnSourceResult(TransactionCallResult end)
     {
-        RollBack((PendingRequest)end.State!, end.Coordinator);
+        if (end.IsUnanswered)
+        {
+            RollBack((PendingRequest)end.State!, end.Coordinator);
+        }
+
         OnSourceCallEnded(end);
     }
 
@@ -296,7 +299,7 @@ internal sealed class DerivedApplication(DerivedLayout layout) : Process
         else if (
             end.Status == TransactionStatus.Aborted
             && !layout.Source.CanRollBackCommits // A primary is the only coordinator.
-            && ++pending.AbortCount < _sourceCaller.CoordinatorCount
+            && ++pending.AbortCount < _sourceCaller.Selector.Replicas.Length
         )
         {
             // A conflict or a leader failure aborted the transaction. Retry through another coordinator.

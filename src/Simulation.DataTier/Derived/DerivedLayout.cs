@@ -97,7 +97,7 @@ internal sealed class DerivedLayout(
         RandomStream random,
         Action<CallResult> onCompleted
     ) =>
-        new(store, callContext, options.StoreTimeout / 4, random, onCompleted)
+        new(store, callContext, random, onCompleted)
         {
             Writes = WriteLedger.Of(world).RecorderFor(Name, store.Name),
         };
@@ -111,7 +111,7 @@ internal sealed class DerivedLayout(
         Action<TransactionCallResult> onEnded,
         bool isAudited = false
     ) =>
-        new(callContext, OrderByProximity(self, source.Replicas), options.StoreTimeout / 2, onEnded)
+        new(callContext, OrderByProximity(self, source.Replicas), onEnded)
         {
             Writes = isAudited ? WriteLedger.Of(world).RecorderFor(Name, source.Name) : null,
         };

@@ -205,6 +205,7 @@ internal sealed class DerivedStoreDefinition : ModelDefinition<DerivedStoreOptio
             Applications = options.By == DerivationRule.DualWrites ? [] : applications,
             Holders = store.Holders,
             IsDataStore = true,
+            ServesHttp = true,
             FollowsCallerTimeout = true,
             Backlog = () => BacklogOf(options.By, source.Truth),
             Origin = layout.CanReadSink ? source.Truth : null,

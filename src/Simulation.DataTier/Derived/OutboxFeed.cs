@@ -36,12 +36,9 @@ internal sealed class OutboxFeed(
     /// <inheritdoc/>
     public void OnMessage(ProcessRef source, object message)
     {
-        if (
-            message is TransactionReply reply
-            && Caller.TryHandle(source, reply, out TransactionCallResult end)
-        )
+        if (message is TransactionReply reply)
         {
-            OnTransactionEnded(end);
+            Caller.TryHandle(source, reply);
         }
     }
 

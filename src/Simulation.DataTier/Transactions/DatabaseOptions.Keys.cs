@@ -1,5 +1,6 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
+using Simulation.Stores.PrimaryBackup;
 using Simulation.Stores.Products;
 
 namespace Simulation.DataTier.Transactions;
@@ -9,7 +10,7 @@ internal sealed partial record DatabaseOptions : IKeyStoreOptions, IReplicatedOp
 {
     GroupSettings IReplicatedOptions.GroupSettings => DatabasePlan.Resolve(this).Store.GroupSettings;
 
-    KeyRules IKeyStoreOptions.KeyRules => KeyRules.Of(Product);
+    KeyRules IKeyStoreOptions.KeyRules => KeyRules.Of(Product, DatabasePlan.Resolve(this).Store.Protocol.Name == PrimaryBackupStore.Name);
 
     ChosenProduct? IKeyStoreOptions.Product => Product;
 

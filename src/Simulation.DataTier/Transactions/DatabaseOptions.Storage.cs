@@ -42,6 +42,8 @@ internal sealed partial record DatabaseOptions : IStorageOwner, ICpuOptions, IRe
     bool IReplicaLimits.IsServedByAnyReplica(RequestType request, Node node) =>
         DatabaseLimits.IsServedByAnyReplica(this, request, node);
 
+    double IReplicaLimits.ServiceSecondsOf(RequestType request) => ServiceTime?.EstimateMeanSeconds() ?? 0;
+
     double IReplicaLimits.BusySecondsOf(RequestType request, Node node) =>
         DatabaseLimits.BusySecondsOf(this, request, node);
 

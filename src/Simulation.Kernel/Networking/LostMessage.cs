@@ -21,7 +21,7 @@ internal sealed class LostMessage : SimEvent
     private static readonly SimDuration MaxTimeout = 120.Seconds;
 
     private readonly Network _network;
-    private readonly bool _isHandshake;
+    private readonly SimTime? _dialEndsAt;
     private readonly (int Source, int Target) _initialIncarnations;
     private int _retryCount;
 
@@ -30,7 +30,10 @@ internal sealed class LostMessage : SimEvent
     {
         _network = network;
         Packet = packet;
-        _isHandshake = packet.Source.Channel == Channel.NewConnection;
+        _dialEndsAt =
+            packet.Source.Channel == Channel.NewConnection
+                ? SimTime.MaxValue
+                : packet.Source.CurrentProcess?.Connections?.DialEndOf(packet.Message);
         _initialIncarnations = MachineIncarnations;
     }
 
@@ -39,15 +42,16 @@ internal sealed class LostMessage : SimEvent
     private (int Source, int Target) MachineIncarnations =>
         (Packet.Source.Node.MachineIncarnation, Packet.Target.Node.MachineIncarnation);
 
-    /// <summary>Schedules the next retransmission, unless the retry limit is reached.</summary>
+    /// <summary>Schedules the next retransmission, unless the retry limit is reached or the dial has ended.</summary>
     public void ScheduleRetransmit(EventLoop loop)
     {
-        if (_retryCount < (_isHandshake ? MaxHandshakeRetries : MaxRetries))
+        bool isHandshake = _dialEndsAt is not null;
+
+        // The first retransmission is a tail loss probe, which does not double the timeout.
+        int doublings = isHandshake ? _retryCount : Math.Max(0, _retryCount - 1);
+        SimDuration wait = (isHandshake ? HandshakeTimeout : InitialTimeout) * (1L << doublings);
+        if (_retryCount++ < (isHandshake ? MaxHandshakeRetries : MaxRetries) && !(loop.Now + wait >= _dialEndsAt))
         {
-            // The first retransmission is a tail loss probe, which does not double the timeout.
-            int doublings = _isHandshake ? _retryCount : Math.Max(0, _retryCount - 1);
-            SimDuration wait = (_isHandshake ? HandshakeTimeout : InitialTimeout) * (1L << doublings);
-            _retryCount++;
             loop.After(wait < MaxTimeout ? wait : MaxTimeout, this);
         }
     }

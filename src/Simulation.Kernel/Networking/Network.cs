@@ -327,7 +327,7 @@ public sealed class Network
         }
 
         Carry(link, source, target, message, sizeBytes, extra);
-        if (link.ShouldDuplicate() && !(source.IsMeshed && target.IsMeshed))
+        if (link.ShouldDuplicate() && !(source.IsMeshed && target.IsMeshed) && !IsPooled(source, target))
         {
             _duplicatedCounter.Add();
             source.LastDuplicatedAt = target.LastDuplicatedAt = _world.Loop.Now;
@@ -444,8 +444,7 @@ public sealed class Network
     /// </summary>
     private void ScheduleRetransmit(in Packet packet)
     {
-        bool isReliable = packet.Source.Channel != Channel.None || packet.Target.Channel != Channel.None;
-        if (isReliable && packet.Connection is null)
+        if (packet is { Connection: null, Message: not LivenessProbe } && IsPooled(packet.Source, packet.Target))
         {
             LostMessage lost =
                 _currentRetransmit is { } again && ReferenceEquals(again.Packet.Message, packet.Message)
@@ -454,6 +453,9 @@ public sealed class Network
             lost.ScheduleRetransmit(_world.Loop);
         }
     }
+
+    private static bool IsPooled(ProcessRef source, ProcessRef target) =>
+        source.Channel != Channel.None || target.Channel != Channel.None || ConnectionPool.Joins(source, target);
 
     private bool PassesRules(in Packet packet, out Transit extra)
     {

@@ -192,6 +192,9 @@ public abstract class Process : UntypedActor
     protected void Send(ProcessRef target, object message, long sizeBytes) =>
         World.Network.Send(Address, target, message, sizeBytes);
 
+    /// <summary>The connections over which the process calls other components, or null before its first call.</summary>
+    internal ConnectionPool? Connections { get; set; }
+
     /// <summary>
     /// Sends later messages and their replies over pooled connections that carry one message at a time.
     /// </summary>
@@ -376,6 +379,7 @@ public abstract class Process : UntypedActor
             Retries.OnRetry(source, retry);
         }
 
+        Connections?.Return(source);
         MessageReceived?.Invoke(source, message);
         if (Interceptor?.TryHandleMessage(source, message) != true)
         {

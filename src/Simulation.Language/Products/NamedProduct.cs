@@ -101,6 +101,7 @@ internal sealed record NamedProduct(YamlEntry Entry, ProductModel Model, Compone
                 Transactions = Entry.Key.Text == Key ? expansion.Transactions ?? Model.Transactions : null,
                 ProtocolRules = expansion.ProtocolRules,
                 HasWrittenQueue = expansion.HasWrittenQueue,
+                ClientsFailOver = expansion.ClientsFailOver,
             }
         );
     }

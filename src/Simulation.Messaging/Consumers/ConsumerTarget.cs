@@ -25,12 +25,6 @@ internal sealed record ConsumerTarget(
     /// <summary>Whether the component itself must apply each idempotency key at most once.</summary>
     public bool IsIdempotent { get; init; }
 
-    /// <summary>
-    /// The time after which a lost request is resent. A store recognizes a request that is resent to another
-    /// replica, but a service would process it twice.
-    /// </summary>
-    public SimDuration AttemptTimeout => Component.IsDataStore ? Timeout / 4 : Timeout;
-
     /// <summary>Returns the operation for a component, or null if it supports no suitable one.</summary>
     /// <param name="serves">Returns whether the component supports an operation.</param>
     public static KvFunction? ChooseFunction(Func<KvFunction, bool> serves) =>

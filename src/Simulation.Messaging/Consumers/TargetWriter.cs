@@ -27,8 +27,7 @@ internal sealed class TargetWriter
         _client = target.Component.CreateClient(
             new ClientContext(callContext.Address, OnCompleted)
             {
-                AttemptTimeout = target.AttemptTimeout,
-                Hosts = callContext.Hosts,
+                    Hosts = callContext.Hosts,
             }
         );
     }

@@ -83,11 +83,7 @@ internal sealed class CommandHandler(int number, EventLayout layout) : Process
                 Address.Postpone(source, retry);
                 break;
             case EventReply reply:
-                if (_store.TryHandle(source, reply, out StoreCallResult end))
-                {
-                    OnStoreResult(end);
-                }
-
+                _store.OnReply(source, reply);
                 break;
             default:
                 throw new InvariantViolation($"an application understands {message}");

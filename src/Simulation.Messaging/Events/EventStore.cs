@@ -142,6 +142,7 @@ internal sealed class EventStoreDefinition : ModelDefinition<EventStoreOptions>
             ChangeLogs = [layout.Replicas],
             WatchLogEnd = callback => layout.Meters.Appended += callback,
             RequiresWholeTransactions = true,
+            ServesHttp = true,
             ClientFactory = context => new CommandClient(applications, eventIds, context),
         };
     }

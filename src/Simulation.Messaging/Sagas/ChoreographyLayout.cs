@@ -54,7 +54,6 @@ internal sealed class ChoreographyLayout(SagaLayout saga, LogLayout topic, Chore
         new(
             callContext,
             CandidateOrder.SortByProximity(self.Node.Place, self.Index, saga.Stores[step].Replicas),
-            Options.AttemptTimeout / 2,
             onEnded
         );
 

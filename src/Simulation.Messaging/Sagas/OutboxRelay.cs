@@ -120,11 +120,7 @@ internal sealed class OutboxRelay : ISendListener
             return false;
         }
 
-        if (outbox.Caller.TryHandle(source, reply, out TransactionCallResult end))
-        {
-            OnCallResult(outbox, end);
-        }
-
+        outbox.Caller.TryHandle(source, reply);
         return true;
     }
 

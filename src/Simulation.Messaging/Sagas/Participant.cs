@@ -50,7 +50,7 @@ internal sealed class Participant
         _onAttemptEnded = ended;
         _callIds = CallIdAllocator.Of(layout.World);
         Component store = layout.Stores[place];
-        _caller = new ComponentCaller(store, callContext, layout.Options.AttemptTimeout / 4, random, result =>
+        _caller = new ComponentCaller(store, callContext, random, result =>
         {
             OnCallResult(result);
             afterCall();

@@ -67,11 +67,7 @@ internal sealed class StepService
             return false;
         }
 
-        if (_caller.TryHandle(source, reply, out TransactionCallResult end))
-        {
-            OnCallResult(end);
-        }
-
+        _caller.TryHandle(source, reply);
         return true;
     }
 

@@ -26,7 +26,6 @@ internal sealed class AliasClient
     /// <summary>Creates the client for one incarnation of the registry.</summary>
     public AliasClient(
         World world,
-        ProcessRef self,
         CallContext callContext,
         RandomStream random,
         Component store,
@@ -36,13 +35,7 @@ internal sealed class AliasClient
         _callIds = CallIdAllocator.Of(world);
         _plantedBug = options.Planted;
         _timeout = options.StoreTimeout;
-        _caller = new PeerCaller(
-            callContext,
-            CandidateOrder.SortByProximity(self.Node.Place, self.Index, store.Replicas),
-            _timeout / 4,
-            OnCallEnded,
-            store.RouteFor(self, self.Index, callContext, random)
-        );
+        _caller = KvCaller.For(callContext, store, random, OnCallEnded);
     }
 
     /// <summary>Reads an alias. The callback receives null if the outcome is unknown.</summary>
@@ -66,17 +59,7 @@ internal sealed class AliasClient
     }
 
     /// <summary>Handles a reply or a routing update from the store.</summary>
-    public void OnMessage(ProcessRef source, object message)
-    {
-        if (message is IRoutingUpdate directions)
-        {
-            _caller.TryHandle(source, directions);
-        }
-        else
-        {
-            _caller.TryHandle(source, (KvReply)message);
-        }
-    }
+    public void OnMessage(ProcessRef source, object message) => _caller.TryHandleMessage(source, message);
 
     /// <summary>A planted bug that reads and then writes, which overwrites any concurrent update.</summary>
     private void Overwrite(KvRequest request, KvReply? found, Action<KvReply?> onEnd)

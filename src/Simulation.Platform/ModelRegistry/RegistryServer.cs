@@ -51,7 +51,7 @@ internal sealed class RegistryServer(
     protected override void OnStart()
     {
         var callContext = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
-        _aliasClient = new AliasClient(World, Address, callContext, Random, store, options);
+        _aliasClient = new AliasClient(World, callContext, Random, store, options);
         _monitor = new DriftMonitor(options.Drift, data, meters);
         _trainingTimer = CreateTimer("training", () => ReleaseVersion(NextRun, () => { }));
         _aliasMoveTimer = CreateTimer("move", () => MoveAlias(options.Moves[data.AliasMoveCount]));

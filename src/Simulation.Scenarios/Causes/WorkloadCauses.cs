@@ -69,8 +69,8 @@ internal sealed class WorkloadCauses
             .. workload.Clients.Select(client => client.Node.Place.Region).Distinct(StringComparer.Ordinal),
         ];
         _usualLatency = cell.Faults.Count > 0 ? new LatencyHistogram() : null;
-        _slowAfter = options.Timeout / 2;
-        _stopDelayMax = cell.Workloads.Max(workload => workload.Timeout) + 2.Seconds;
+        _slowAfter = workload.Plan.Timeout / 2;
+        _stopDelayMax = SimDuration.Max(workload.Plan.Timeout, cell.Workloads.Max(one => one.Timeout)) + 2.Seconds;
         workload.Waits = _log = new WaitLog(OnEnded);
     }
 

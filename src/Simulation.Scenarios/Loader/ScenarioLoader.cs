@@ -390,15 +390,14 @@ public sealed class ScenarioLoader
         return partitioned ?? written;
     }
 
-    /// <summary>Fills in the default names, topology, locations, sizes and transport.</summary>
+    /// <summary>Fills in the default names, topology, locations and sizes.</summary>
     private YamlMap WithDefaults(YamlMap written)
     {
         YamlMap named = ImplicitReferences.Add(written, _context.Kinds);
-        YamlMap sized = DefaultSizes.AddDefaults(
+        return DefaultSizes.AddDefaults(
             DefaultLocations.AddDefaults(DefaultTopology.AddDefaults(named, _context.Kinds), _context.Kinds),
             _context.Kinds
         );
-        return _options.IsBesideReal ? DefaultTransport.AddDefaults(sized) : sized;
     }
 
     private ulong? SeedOf(MatrixCell cell)

@@ -44,7 +44,6 @@ internal static class WorkloadPlanner
             Mix = MixOf(options, kind),
             Roam = options.Roam,
             HasRoam = options.HasRoam,
-            Timeout = options.Timeout,
             Retry = RetryPlanOf(options.Retry),
             Producer = options.Producer ?? new ProducerOptions(),
             Transport = options.Transport,
@@ -57,6 +56,7 @@ internal static class WorkloadPlanner
             Only = options.Only,
             Stream = options.Stream,
         };
+        plan = plan.WithTimeout(options.Timeout);
         return options.Run is null ? plan : ScriptClient.Adapt(plan, options.Run);
     }
 

@@ -2,6 +2,7 @@ using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
 using Simulation.Scenarios.Loading;
 
@@ -18,6 +19,9 @@ internal sealed class ClientPlanner(ScenarioCell cell, IReadOnlyList<Component> 
 
     /// <summary>The same for a limit that the scenario does not state.</summary>
     private const double SaturatedFrom = 0.9;
+
+    /// <summary>How many times its latency a closed loop waits by default.</summary>
+    private const int TimeoutsPerLatency = 10;
 
     /// <summary>The most clients per replica that are tried to load replica groups of different sizes evenly.</summary>
     private const int ClientsPerReplicaMax = 8;
@@ -57,7 +61,48 @@ internal sealed class ClientPlanner(ScenarioCell cell, IReadOnlyList<Component> 
             return load with { Plan = load.Plan with { Clients = clients, StickyTargets = [.. sticky] } };
         }
 
-        return [.. loads.Zip(flows, WithClients)];
+        return [.. loads.Zip(flows, WithClients).Select(WithTimeout)];
+    }
+
+    /// <summary>Raises the default timeout of a slow closed loop, whose throughput would otherwise be 0.</summary>
+    private PlannedLoad WithTimeout(PlannedLoad load)
+    {
+        if (load.Options is not { Rate: null, WrittenTimeout: null, RunsOnce: false })
+        {
+            return load;
+        }
+
+        var implied = new SimDuration((long)Math.Ceiling(Math.Min(TimeoutsPerLatency * LatencyOf(load), 86_400)) * 1.Seconds.Nanoseconds);
+        return implied > load.Plan.Timeout ? load with { Plan = load.Plan.WithTimeout(implied) } : load;
+    }
+
+    /// <summary>Estimates a closed loop's latency in seconds, by Little's law at its bottleneck.</summary>
+    private double LatencyOf(PlannedLoad load)
+    {
+        (double idle, double busiest) = (0, 0);
+        foreach ((string name, string? endpoint) in WorkloadReach.Of(cell, load.Options))
+        {
+            if (
+                ComponentGraph.Find(cell.Components, name)?.Options is not IReplicaLimits limits
+                || components.FirstOrDefault(one => one.Name == name)?.Replicas is not [{ Node: var node }, ..] replicas
+            )
+            {
+                continue;
+            }
+
+            double busy = 0;
+            foreach ((_, RequestType sent, double count) in RequestsOf(load))
+            {
+                RequestType type = sent with { Endpoint = endpoint };
+                idle += count * limits.ServiceSecondsOf(type);
+                busy += count * limits.BusySecondsOf(type, node) / (limits.IsServedByAnyReplica(type, node) ? replicas.Count : 1);
+            }
+
+            busiest = Math.Max(busiest, busy);
+        }
+
+        int clients = cell.Workloads.Where(one => one.Rate is null).Sum(one => (int)WorkloadPlanner.PeakRateOf(cell, one));
+        return Math.Max(idle, (clients * busiest) - (load.Options.Think?.EstimateMeanSeconds() ?? 0));
     }
 
     /// <summary>Returns the least common multiple of the group sizes, or else several times the largest.</summary>

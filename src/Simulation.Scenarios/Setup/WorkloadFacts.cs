@@ -56,6 +56,10 @@ internal static class WorkloadFacts
 
         yield return cell.Kinds.FindWorkload(workload.Kind)?.Language == ClientLanguage.Messages
             ? SetupFact.Time("producer.timeout", (workload.Producer ?? new()).Timeout, " delivery timeout")
-            : SetupFact.Time("timeout", workload.Timeout, " timeout");
+            : SetupFact.Time("timeout", running?.Plan.Timeout ?? workload.Timeout, " timeout");
+        if (running?.Plan.Retry is { ClosesAttempts: false } retry)
+        {
+            yield return SetupFact.Time("retry.attempt-timeout", retry.AttemptTimeout, " until a retry");
+        }
     }
 }

@@ -1,10 +1,9 @@
-using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Services.Balancing;
 using Simulation.Components.Stores;
 using Simulation.Histories;
+using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
-using Simulation.Kernel.Topologies;
 using Simulation.Services.Routing;
 
 namespace Simulation.Services.Dependencies;
@@ -21,7 +20,6 @@ internal sealed class ActiveChecks
     private readonly CallIdAllocator? _readIds;
     private readonly Action<int> _onEjected;
     private readonly Target[] _targets;
-    private ModelAssumption? _allEjected;
 
     /// <summary>Starts the checks.</summary>
     /// <param name="options">The interval, timeout and thresholds.</param>
@@ -62,11 +60,18 @@ internal sealed class ActiveChecks
         Target due = _targets[index];
         if (due.IsInFlight)
         {
-            FailCheck(index);
+            CompleteCheck(index, isGood: false);
             return;
         }
 
         due.IsInFlight = true;
+        due.Timer.Set(_options.Timeout ?? _options.Inter);
+        if (_options.By == CheckMethod.Connect)
+        {
+            Connect(index);
+            return;
+        }
+
         due.CheckNumber = _readIds?.Next() ?? due.CheckNumber + 1;
         _callContext.Send(
             _balancer.ReplicaAt(index),
@@ -82,7 +87,6 @@ internal sealed class ActiveChecks
                     Value.Nil
                 )
         );
-        due.Timer.Set(_options.Timeout ?? _options.Inter);
     }
 
     /// <summary>Handles the reply to a health probe.</summary>
@@ -93,46 +97,35 @@ internal sealed class ActiveChecks
     public bool TryHandleReply(int index, KvReply reply) =>
         _readIds is not null && OnReply(index, reply.Operation, reply.Status != KvStatus.Refused);
 
-    /// <summary>Records that a request goes to a replica, and reports it if the checks have ejected all.</summary>
-    public void OnRequest(int index)
+    /// <summary>Whether the checks have ejected every discovered replica.</summary>
+    public bool HasEjectedAll()
     {
-        if (!_targets[index].Health.IsHealthy && !_balancer.HasHealthyReplica())
+        for (int index = 0; index < _targets.Length; index++)
         {
-            _allEjected ??= RunNotes
-                .Of(_callContext.Address.World)
-                .Assume(
-                    "all-ejected",
-                    $"'{_callContext.Address.GroupName}' kept calling '{_balancer.ReplicaAt(index).GroupName}' "
-                        + "after 'balance.check' had ejected all its replicas. HAProxy would answer 503, which sheds "
-                        + "that load."
-                );
-            _allEjected.Count++;
+            if (_targets[index].Health.IsHealthy && _balancer.IsDiscovered(index))
+            {
+                return false;
+            }
         }
+
+        return true;
     }
 
-    /// <summary>Fails a check, and reports it if that ejects a replica which a TCP check would have kept.</summary>
-    private void FailCheck(int index)
+    /// <summary>Opens a connection. The check times out if nothing answers.</summary>
+    private void Connect(int index)
     {
-        bool wasHealthy = _targets[index].Health.IsHealthy;
-        CompleteCheck(index, isGood: false);
         (ProcessRef caller, ProcessRef replica) = (_callContext.Address, _balancer.ReplicaAt(index));
-        if (
-            wasHealthy
-            && !_targets[index].Health.IsHealthy
-            && replica
-                is { AcceptsConnections: true, CurrentProcess: not IServiceProcess { IsStarting: true } }
-            && caller.World.Network.Connects(caller, replica)
-        )
+        Network network = caller.World.Network;
+        if (network.Connects(caller, replica) && !replica.Node.IsMachineDown)
         {
-            RunNotes
-                .Of(caller.World)
-                .Assume(
-                    "http-check",
-                    $"'balance.check' of '{caller.GroupName}' ejected a live replica of '{replica.GroupName}' "
-                        + "that was too busy or slow, as an HTTP check does. HAProxy's default check only opens a "
-                        + "connection, and would keep it."
-                )
-                .Count++;
+            CompleteCheck(
+                index,
+                replica is { AcceptsConnections: true, CurrentProcess: not IServiceProcess { IsStarting: true } }
+            );
+        }
+        else if (network.Refuses(caller, replica))
+        {
+            CompleteCheck(index, isGood: false);
         }
     }
 
@@ -143,19 +136,7 @@ internal sealed class ActiveChecks
             return false;
         }
 
-        // A draining replica is meant to leave, whatever the kind of check.
-        if (
-            isHealthy
-            || _balancer.ReplicaAt(index).CurrentProcess is not IServiceProcess { IsDraining: false }
-        )
-        {
-            CompleteCheck(index, isHealthy);
-        }
-        else
-        {
-            FailCheck(index);
-        }
-
+        CompleteCheck(index, isHealthy);
         return true;
     }
 

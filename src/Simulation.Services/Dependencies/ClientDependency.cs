@@ -46,7 +46,6 @@ internal sealed class ClientDependency : IDependency
         _context = new ClientContext(replica.Self, OnCompleted)
         {
             Caller = replica.ServiceName,
-            AttemptTimeout = options.CallTimeout / 4,
             Hosts = replica.Line.Hosts,
         };
         _client = target.CreateClient(_context);

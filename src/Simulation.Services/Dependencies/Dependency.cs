@@ -32,6 +32,9 @@ internal sealed class Dependency(
     Action<Attempt> onTimedOut
 ) : Caller<Attempt>(callContext, routing.Selector), IDependency
 {
+    /// <summary>HAProxy's turn-around time.</summary>
+    private static readonly SimDuration RedialDelay = 1.Seconds;
+
     private readonly Reconnection _reconnection = new(callContext, balancer);
 
     private AttemptTracker Tracker => field ??= new(Context, OnDue, balancer.ReplicaAt(0), Route);
@@ -56,8 +59,8 @@ internal sealed class Dependency(
     /// <summary>Whether a replica that refuses connections is skipped until it accepts them, as in Linkerd.</summary>
     public bool SkipsUnconnected { get; init; }
 
-    /// <summary>Called when a refused connection fails an attempt. May be null.</summary>
-    public Action? OnConnectFailure { get; init; }
+    /// <inheritdoc cref="BalancerOptions.Retries"/>
+    public int ConnectRetries { get; init; }
 
     /// <summary>The number of replicas.</summary>
     public int ReplicaCount => balancer.Count;
@@ -85,9 +88,9 @@ internal sealed class Dependency(
     public Attempt Begin(Call call)
     {
         Attempt attempt = Tracker.Open(call, Now + (call.Timeout ?? attemptTimeout));
-        attempt.Request = routing.IsDriver ? call.Request.ForStore() : call.Request;
+        attempt.Request = routing.IsDriver ? Selector.Renew(call.Request.ForStore()) : call.Request;
         attempts.Add();
-        if ((Mesh?.BeginCall() ?? (Route.HasNoEndpoints ? Route.NoEndpoints : null)) is { } refusal)
+        if ((Mesh?.BeginCall() ?? FindRefusal(call)) is { } refusal)
         {
             attempt.Refuse(refusal);
         }
@@ -98,6 +101,11 @@ internal sealed class Dependency(
 
         return attempt;
     }
+
+    private string? FindRefusal(Call call) =>
+        Route.HasNoEndpoints ? Route.NoEndpoints
+        : call.ReplicaIndex is null && HealthChecks?.HasEjectedAll() == true ? "no replica is healthy"
+        : null;
 
     /// <summary>
     /// Handles a health reply. Returns false if it is not from one of this dependency's replicas.
@@ -165,7 +173,14 @@ internal sealed class Dependency(
         if (reply.Failure == FailureKind.ConnectFailure)
         {
             attempt.Call!.RefusedBy = source;
-            OnConnectFailure?.Invoke();
+            if (attempt.Redials < ConnectRetries && RedialDelay < attempt.TimeRemaining(Now))
+            {
+                attempt.Redials++;
+                balancer.EndRequest(attempt.ReplicaIndex);
+                attempt.RecordRefusal(reply.Reason!);
+                attempt.Timer.Set(attempt.Pause(Now, RedialDelay));
+                return null;
+            }
         }
 
         balancer.RecordLatency(attempt.ReplicaIndex, Now - attempt.SentAt);
@@ -281,7 +296,7 @@ internal sealed class Dependency(
 
     protected override ProcessRef PickFirst(Attempt call) => routing.PickFirstReplica(call);
 
-    protected override ProcessRef PickNext(Attempt call) => routing.PickNextReplica(call);
+    protected override ProcessRef PickNext(Attempt call) => call.Redials > 0 ? call.LastTarget! : routing.PickNextReplica(call);
 
     protected override void OnRouteChanged() => routing.Refresh();
 
@@ -321,8 +336,7 @@ internal sealed class Dependency(
 
         balancer.EndRequest(attempt.ReplicaIndex);
         attempt.RecordReply();
-        routing.Refresh();
-        SendAttempt(attempt, balancer.ReplicaAt(balancer.Pick(attempt.Request!.Key)));
+        SendAttempt(attempt, routing.PickHealthy(attempt));
         SendPending();
         return true;
     }
@@ -339,7 +353,6 @@ internal sealed class Dependency(
         }
 
         balancer.BeginRequest(index);
-        HealthChecks?.OnRequest(index);
         SimDuration wait = call.StartAttempt(
             replica,
             Now,
@@ -365,7 +378,7 @@ internal sealed class Dependency(
 
         if (call.TimerFailure != FailureKind.ConnectFailure)
         {
-            Context.Send(replica, sent);
+            Context.SendRequest(replica, sent, wait);
         }
 
         call.Timer.Set(wait);

@@ -32,13 +32,6 @@ internal sealed class DependencyFactory(
     /// <summary>The event of a replica that the health checks eject.</summary>
     public const string ReplicaEjected = "replica-ejected";
 
-    /// <summary>
-    /// Whether the service only balances requests, as a proxy does, and has no policy for their failures.
-    /// </summary>
-    private bool IsProxyWithoutRetries =>
-        options
-            is { Endpoints.Count: 0, Policy: null, Balance: { WrittenBy: not null } or { Check: not null } };
-
     /// <summary>Creates the client for a component.</summary>
     /// <param name="callContext">The replica's send and timer functions.</param>
     /// <param name="attempts">Counts attempts.</param>
@@ -117,7 +110,7 @@ internal sealed class DependencyFactory(
             Mesh = rules is null
                 ? null
                 : new MeshTries(rules, callContext, balancer, attempts, CallIdAllocator.Of(world), isRpc),
-            OnConnectFailure = rules is null && IsProxyWithoutRetries ? () => CountRefusal(component) : null,
+            ConnectRetries = rules is null ? options.Balance.Retries : 0,
             SkipsUnconnected =
                 (rules?.Options.Balance ?? options.Balance).By == BalancerStrategy.Fastest
                 && component.AnswersProbes,
@@ -133,16 +126,23 @@ internal sealed class DependencyFactory(
         };
     }
 
-    private void CountRefusal(Component component) =>
-        RunNotes
-            .Of(world)
-            .Assume(
-                "retry-on",
-                $"'{name}' failed a call at once when '{component.Name}' refused the connection. HAProxy first "
-                    + "tries that server three more times, 1 s apart. For its 'option redispatch', write 'policy: "
-                    + "{retry: {retry-on: connect-failure, backoff: 0s}}'."
-            )
-            .Count++;
+    /// <summary>
+    /// Returns the callee's replicas in the caller's region, if the caller runs in each of the callee's several regions.
+    /// </summary>
+    private ProcessRef[]? MirroredReplicasOf(Component callee)
+    {
+        ProcessRef[] local = [.. callee.Replicas.Where(one => one.Node.Place.Region == address.Node.Place.Region)];
+        if (local.Length == 0 || local.Length == callee.Replicas.Count)
+        {
+            return null;
+        }
+
+        HashSet<string> ownRegions =
+        [
+            .. world.Processes.Where(one => one.GroupName == address.GroupName).Select(one => one.Node.Place.Region),
+        ];
+        return callee.Replicas.All(one => ownRegions.Contains(one.Node.Place.Region)) ? local : null;
+    }
 
     private CountSeries? CountEjections() =>
         options.Balance.EjectsReplicas ? world.Metrics.Counts(name, "ejections") : null;
@@ -160,16 +160,9 @@ internal sealed class DependencyFactory(
             IsRoundRobin = options.Balance.By == BalancerStrategy.RoundRobin,
             EjectsReplicas = options.Balance.EjectsReplicas,
             Rules = rules,
-            RemoteCalls =
-                rules is null
-                && options.Balance.WrittenBy is null
-                && component.Replicas.Any(one => one.Node.Place.Region != address.Node.Place.Region)
-                    ? new(
-                        address,
-                        component.Name,
-                        balancer,
-                        hasBalanceKey: address.CurrentProcess is IServiceProcess
-                    )
+            LocalReplicas =
+                rules is null && options.Balance.WrittenBy is null && !route.ChoosesRegion && !component.IsDataStore
+                    ? MirroredReplicasOf(component)
                     : null,
         };
 

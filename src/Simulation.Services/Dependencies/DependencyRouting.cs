@@ -35,8 +35,8 @@ internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector s
     /// <summary>The mesh rules for these calls, or null outside a mesh.</summary>
     public MeshTarget? Rules { get; init; }
 
-    /// <summary>Observes the picks of a default balancer that spans regions, or is null.</summary>
-    public RemoteCalls? RemoteCalls { get; init; }
+    /// <summary>The callee's replicas in the caller's region, or null if calls may go to any region.</summary>
+    public ProcessRef[]? LocalReplicas { get; init; }
 
     public ReplicaSelector Selector => selector;
 
@@ -67,7 +67,7 @@ internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector s
 
     private ProcessRef PickAmongAll(Attempt attempt)
     {
-        IReadOnlyList<ProcessRef>? group = route.DrawGroup();
+        IReadOnlyList<ProcessRef>? group = route.DrawGroup() ?? LocalGroup(mustBeHealthy: EjectsReplicas);
         if (attempt.Call is { Redispatches: true, RefusedBy: { } refusing })
         {
             // A replica that refuses connections has no open requests, so some strategies would always pick it.
@@ -78,10 +78,26 @@ internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector s
             group = balancer.HasHealthyReplica(others) ? others : group;
         }
 
-        ProcessRef picked = balancer.ReplicaAt(balancer.Pick(attempt.Request!.Key, group));
-        RemoteCalls?.OnPicked(picked);
-        return picked;
+        return balancer.ReplicaAt(balancer.Pick(attempt.Request!.Key, group));
     }
+
+    /// <summary>Returns the replica for an attempt whose own is shutting down or not connected.</summary>
+    public ProcessRef PickHealthy(Attempt attempt)
+    {
+        Refresh();
+        return balancer.ReplicaAt(balancer.Pick(attempt.Request!.Key, LocalGroup(mustBeHealthy: true)));
+    }
+
+    /// <summary>Returns the local replicas, or null if service discovery or the caller has removed them all.</summary>
+    private ProcessRef[]? LocalGroup(bool mustBeHealthy) =>
+        LocalReplicas is { } local
+        && (
+            mustBeHealthy
+                ? balancer.HasHealthyReplica(local)
+                : route.DiscoveredReplicas?.Any(local.Contains) != false
+        )
+            ? local
+            : null;
 
     private ProcessRef PickAsDriver(Attempt attempt)
     {

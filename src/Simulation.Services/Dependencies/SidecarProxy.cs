@@ -49,7 +49,10 @@ internal sealed class SidecarProxy(
             (target, message) => Send(mesh.SidecarOf(target)!.Proxy, message),
             CreateTimer,
             Address
-        );
+        )
+        {
+            Hop = target => mesh.SidecarOf(target)!.Proxy,
+        };
         _spans = SpanCollector.In(World);
         _meshRules = new MeshRules(
             mesh,

@@ -183,7 +183,7 @@ internal sealed class StepCalls
         {
             Timeout = open.Target.Rules.Timeout ?? _options.CallTimeout,
             AttemptIds = open.IsForwarding || open.Step.Write ? null : _callIds,
-            FailsFast = open.Step.FailFast,
+            FailsFast = open.Step.FailFast ?? open.Step.OnMiss.Count > 0,
             Redispatches = open.Step.Policy?.Redispatches,
             RefusedBy = open.RefusedBy,
             Work = open.Target.Work,
@@ -355,7 +355,7 @@ internal sealed class StepCalls
         public bool IsLookup => Update is null && Step is { OnMiss.Count: > 0, HitRatio: null };
 
         public CacheStepRules CacheRules =>
-            new(HasOwnTimeout: Step.Policy?.Timeout is not null, Step.WrittenAwaitFill);
+            new(OutwaitsRefusals: Step.FailFast == false, Step.WrittenAwaitFill);
 
         public bool IsForwarding => ReferenceEquals(Step, Scope.Request.Endpoint.ForwardingStep);
     }

@@ -86,13 +86,16 @@ internal sealed class Attempt(ProcessTimer timer) : RoutedCall(timer), IRpcCall
         Request = call.Request;
         Call = call;
         BlockedReason = null;
-        Retries = 0;
+        Retries = Redials = 0;
         TriedReplicas = null;
         MayHaveTakenEffect = false;
         TimerFailure = null;
         IsDenied = false;
         Begin(deadline);
     }
+
+    /// <summary>How often a refused connection has been tried again.</summary>
+    public int Redials { get; set; }
 
     /// <summary>Fails the attempt without sending it.</summary>
     public void Refuse(string reason)

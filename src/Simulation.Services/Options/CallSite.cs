@@ -43,7 +43,7 @@ internal sealed record CallSite(StepOptions Step, string[] Path, bool IsCertain,
             {
                 IsForwarded = ReferenceEquals(site.Step, forwarding),
                 IsOwnWrite = site.Step.Write,
-                FailsFast = site.Step.FailFast,
+                FailsFast = site.Step.FailFast == true,
                 MeanCount = site.MeanCount,
                 CalledOnMiss = [.. site.NestedLeaves().Select(nested => nested.Step.Call!)],
                 HasHitRatio = site.Step.HitRatio is not null,

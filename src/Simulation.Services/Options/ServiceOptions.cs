@@ -225,16 +225,19 @@ internal sealed record ServiceOptions : IValidatedOptions, IConditionalOptions, 
 
     bool IReplicaLimits.IsServedByAnyReplica(RequestType request, Node node) => true;
 
-    double IReplicaLimits.BusySecondsOf(RequestType request, Node node)
-    {
-        Distribution time = Endpoints
+    double IReplicaLimits.ServiceSecondsOf(RequestType request) => ServiceSecondsOf(request);
+
+    private double ServiceSecondsOf(RequestType request) => (Endpoints
             .Where(one => request.Endpoint is null || one.Key == request.Endpoint)
             .Select(one => one.Value.ServiceTime)
             .FirstOrDefault()
-            ?? EffectiveServiceTime;
+            ?? EffectiveServiceTime).EstimateMeanSeconds();
+
+    double IReplicaLimits.BusySecondsOf(RequestType request, Node node)
+    {
         (double seconds, int threads) = Batch is { } batch
             ? (batch.Time.Of(batch.Max).TotalSeconds / batch.Max, batch.Instances)
-            : (time.EstimateMeanSeconds(), Workers);
+            : (ServiceSecondsOf(request), Workers);
         return Math.Max(
             seconds / Math.Min(threads, node.Processor?.Cores ?? threads),
             node.MessageCost.TotalSeconds * (1 + Dependencies.Count)

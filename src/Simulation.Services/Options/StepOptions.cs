@@ -131,9 +131,10 @@ internal sealed record StepOptions : IValidatedOptions
 
     [Option(
         "Whether a call to a key-value store fails once every replica has refused or redirected it, as with "
-            + "libpq. If false, it waits for a new primary until its timeout."
+            + "libpq. If false, it waits for a new primary until its timeout.",
+        Default = "true with 'on-miss', and otherwise false"
     )]
-    public bool FailFast { get; init; }
+    public bool? FailFast { get; init; }
 
     [Option(
         "The consistency of the call's reads, such as {from: replica}. It replaces the workload's 'reads'."
@@ -248,7 +249,7 @@ internal sealed record StepOptions : IValidatedOptions
             ("write", Write),
             ("store-time", StoreTime is not null),
             ("store-errors", StoreErrors is not null),
-            ("fail-fast", FailFast),
+            ("fail-fast", FailFast is not null),
             ("reads", Reads.IsSet),
             ("writes", Writes.IsSet),
             ("on-miss", OnMiss.Count > 0),

@@ -77,13 +77,14 @@ internal sealed class RegionalReplica : RaftReplica
         }
 
         (KvRequest request, HybridStamp stamp, SimTime acceptedAt, long delivered) = (OwnWrite)command;
+        bool isNew = StateMachine.IsNew(request);
         base.Apply(request, term);
         _stream.Trim(delivered);
         StampedWrite? previous = _winners.Find(request.Key);
         if (
             Records.IsTerm(request.Key)
             || StateMachine.LastWriteOf(request.Key) != request.Operation
-            || (previous?.Operation == request.Operation && request.Stamp?.Rules.Repeats(request) != true)
+            || !isNew
         )
         {
             return;

@@ -232,9 +232,6 @@ internal sealed class PrimaryBackupGroup
     /// <summary>The epoch and true time of the request that began the latest wait for a full copy, or null.</summary>
     public (long Epoch, SimTime At)? PendingCopy { get; set; }
 
-    /// <summary>The latest epoch in which each client has written, once the group has had a failover.</summary>
-    public Dictionary<ProcessRef, long> WriterEpochs { get; } = [];
-
     /// <summary>Returns whether a starting replica has run before, or has missed the group's start.</summary>
     /// <remarks>The node of an added shard may have restarted before the shard existed.</remarks>
     public bool IsRestart(ProcessRef replica) =>

@@ -43,6 +43,7 @@ internal static class AuroraGlobal
             Settings =
             [
                 .. AmazonDatabases.Aurora.Settings,
+                StoreKeyRules.DcFailover,
                 ModelSetting.Duration(
                     Rpo,
                     "-1",
@@ -91,7 +92,7 @@ internal static class AuroraGlobal
                     "Promoting a region takes 20 to 50 s, which gives the published time of under a minute."
                 ),
                 ReportedByComponent(
-                    "Reads from replicas move to another region if their own does not serve them."
+                    "A workload's readers that outlive their region are users who are redirected to another."
                 ),
                 Approximation(AmazonDatabases.Engine),
             ],
@@ -134,6 +135,6 @@ internal static class AuroraGlobal
                 Takes = Timing.Between(20.Seconds, 50.Seconds),
             },
         };
-        return AmazonDatabases.Expand(values, [], options);
+        return AmazonDatabases.Expand(values, [], options) with { ClientsFailOver = values.Flag(StoreKeyRules.DcFailover.Name) };
     }
 }

@@ -58,6 +58,7 @@ internal static class DynamoDb
                         + "can still miss the writes of other regions."
                 ),
                 Places(Witnesses, "The region that has a witness instead of a replica, in the STRONG mode."),
+                StoreKeyRules.DcFailover,
             ],
             Refused =
             [
@@ -96,13 +97,12 @@ internal static class DynamoDb
                         + ReplayDelay.Description
                 ),
                 ReportedByComponent(
-                    "Clients move to another region if their own does not reply. A real application must do"
-                        + " that itself."
+                    "A workload's clients that outlive their region are users who are redirected to another."
                 ),
                 Conditional(
                     "The STRONG mode is a Raft group with one member in each region, which gives the "
                         + "documented latencies. The loss of the most central member stops writes for about 3 s. "
-                        + "The loss of a member's zone sends its clients to another region.",
+                        + "The loss of a member's zone stops its region.",
                     AmazonGaps.StrongMember
                 ),
             ],
@@ -131,6 +131,7 @@ internal static class DynamoDb
                 {
                     Keys = StoreKeys.ManagedPartitions(values),
                     HasWrittenQueue = values.IsSet("queue"),
+                    ClientsFailOver = values.Flag(StoreKeyRules.DcFailover.Name),
                 },
         };
 

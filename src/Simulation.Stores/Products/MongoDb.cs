@@ -77,7 +77,6 @@ internal static class MongoDb
                 DiskGaps.StalledLeader,
                 MongoReadGaps.CommittedReads,
                 RoutingGaps.MongoChaining,
-                RoutingGaps.ReplacedPrimary,
                 VisibilityGaps.RestartedReplica,
                 LimitGaps.MongoFlowControl,
                 Approximation(

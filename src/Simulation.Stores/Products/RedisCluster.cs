@@ -105,7 +105,6 @@ internal static class RedisCluster
                 ),
                 Unreachable("Hash tags, multi-key commands and data types other than single values."),
                 VisibilityGaps.RedisReconnection,
-                RoutingGaps.ReplacedPrimary,
                 RoutingGaps.ResumedClusterMaster,
             ],
             Validate = values =>

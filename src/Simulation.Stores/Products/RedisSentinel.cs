@@ -102,7 +102,6 @@ internal static class RedisSentinel
             [
                 Approximation("Scripts, and data types other than single values."),
                 VisibilityGaps.RedisReconnection,
-                RoutingGaps.ReplacedPrimary,
             ],
             Offer = _ => RedisServer.Offer,
             Expand = Expand,

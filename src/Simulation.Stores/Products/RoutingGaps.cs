@@ -41,17 +41,6 @@ internal static class RoutingGaps
             )
         );
 
-    public static ModelGap ReplacedPrimary { get; } =
-        ModelGap.Conditional(
-            "A driver's memory of the latest primary.",
-            GapCondition.Warning(
-                "A real driver that has found a new primary does not return to the replaced one. A simulated client "
-                    + "did, because that server was nearest, so the run can have more lost writes and stale reads.",
-                "Put the clients outside the first primary's zone to see the difference",
-                run => run.Met(Circumstance.ReturnToReplacedPrimary)
-            )
-        );
-
     /// <summary>Source: Jedis, ClusterCommandExecutor. Only MOVED or a lost connection renews a map.</summary>
     public static GapCondition StaleSlotMap { get; } =
         Warning(

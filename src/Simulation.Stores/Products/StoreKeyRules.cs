@@ -7,6 +7,14 @@ namespace Simulation.Stores.Products;
 /// <summary>How each product runs operations on single keys.</summary>
 internal static class StoreKeyRules
 {
+    /// <summary>The setting that lets the clients of a product with regional endpoints leave their region.</summary>
+    public static ModelSetting DcFailover { get; } =
+        ModelSetting.Flag(
+            "dc-failover",
+            "false",
+            "Whether an application switches to another region's endpoint when its own does not serve it."
+        );
+
     private static SimDuration Day => 60.Minutes * 24;
 
     public static KeyRules Cassandra { get; } =
@@ -35,7 +43,6 @@ internal static class StoreKeyRules
             Expiry = KeyExpiry.Exact,
             ExpirySource = "Azure documentation, \"Time to Live (TTL) in Azure Cosmos DB\"",
             UpdatesRestartTtl = true,
-            RepeatsUpdates = true,
             SpreadsWeakReads = true,
         };
 
@@ -48,20 +55,23 @@ internal static class StoreKeyRules
             ExpirySource = "DynamoDB API Reference, UpdateTimeToLive; Developer Guide, global tables",
             NoExpiryWith = ("raft", "MultiRegionConsistency: STRONG"),
             Endpoints = new("A DynamoDB client uses the endpoint of one region."),
-            RepeatsUpdates = true,
             SpreadsWeakReads = true,
         };
 
-    /// <summary>Only transactional shards use the interval, because they have no lessor.</summary>
+    /// <summary>
+    /// Only transactional shards use the interval, because they have no lessor. The Go client balances by round robin,
+    /// and keeps a member that is cut off from the others ("etcd client design", clientv3-grpc1.23).
+    /// </summary>
     public static KeyRules Etcd { get; } =
         new()
         {
             Expiry = KeyExpiry.Lease,
             ExpiryInterval = 500.Milliseconds,
             ExpirySource = "etcd, server/lease/lessor.go",
+            RotatesCalls = true,
         };
 
-    /// <summary>Reads are local, as in the MongoDB Manual's "Default MongoDB Read Concerns/Write Concerns".</summary>
+    /// <summary>Source: MongoDB Manual, "Default MongoDB Read Concerns/Write Concerns" and "Retryable Writes".</summary>
     public static KeyRules MongoDb { get; } =
         new()
         {
@@ -69,6 +79,9 @@ internal static class StoreKeyRules
             ExpiryInterval = 60.Seconds,
             ExpirySource = "MongoDB Manual, \"TTL Indexes\"",
             DefaultReadLevel = LevelKind.Count,
+            RecognizesRetries = true,
+            DrawsSecondaries = true,
+            RemembersPrimary = true,
         };
 
     public static KeyRules Redis { get; } =
@@ -76,7 +89,7 @@ internal static class StoreKeyRules
         {
             Expiry = KeyExpiry.Exact,
             ExpirySource = "Redis documentation, EXPIRE",
-            RepeatsUpdates = true,
+            RemembersPrimary = true,
         };
 
     public static KeyRules Spanner { get; } =

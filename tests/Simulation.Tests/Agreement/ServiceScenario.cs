@@ -1,8 +1,6 @@
 namespace Simulation.Tests.Agreement;
 
-/// <summary>
-/// Writes the scenario of a service's recording. It has no keys for a TCP check or for retries at one server.
-/// </summary>
+/// <summary>Writes the scenario of a service's recording, whose Redis client queues commands while it reconnects.</summary>
 internal static class ServiceScenario
 {
     /// <summary>What <c>simlab explain haproxy</c> says to write for <c>option redispatch</c>.</summary>
@@ -38,6 +36,7 @@ internal static class ServiceScenario
                     service-time: {{TimeOf(design, design.ServiceMs)}}
                     steps:
                       - call: cache
+                        fail-fast: false
                         await-fill: {{(design.AwaitFill ? "true" : "false")}}
                         policy: {timeout: {{design.CacheTimeoutMs}}ms}
                         on-miss: [{call: db}]
@@ -60,8 +59,8 @@ internal static class ServiceScenario
     private static string BalanceOf(ServiceDesign design)
     {
         string by = design.Balance == "roundrobin" ? "round-robin" : "least-requests";
-        string check = $"{{inter: {design.InterMs}ms, fall: {design.Fall}, rise: 2}}";
-        return design.Check is null ? $"{{by: {by}}}" : $"{{by: {by}, check: {check}}}";
+        string check = $"{{by: {(design.Check == "http" ? "http" : "connect")}, inter: {design.InterMs}ms, fall: {design.Fall}, rise: 2}}";
+        return $"{{by: {by}, retries: {(design.Redispatch ? 0 : 3)}{(design.Check is null ? "" : $", check: {check}")}}}";
     }
 
     private static string TimeOf(ServiceDesign design, int meanMs) =>

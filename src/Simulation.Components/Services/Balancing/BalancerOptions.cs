@@ -34,11 +34,17 @@ internal sealed record BalancerOptions : IValidatedOptions
     public OutlierOptions? Outliers { get; init; }
 
     [Option(
-        "HTTP health checks, which each caller runs, like HAProxy's 'option httpchk'. A check waits for a worker "
-            + "of a replica with 'while-waiting: held'. Unhealthy replicas get no requests unless all are unhealthy."
+        "Health checks, which each caller runs. Unhealthy replicas get no requests, and a call fails at once if all are unhealthy."
     )]
     [Decision]
     public CheckOptions? Check { get; init; }
+
+    [Option(
+        "How often a refused connection is tried again at the same replica, 1 s apart and within the call's timeout, like HAProxy's 'retries'.",
+        Min = "0",
+        Max = "1000"
+    )]
+    public int Retries { get; init; }
 
     /// <summary>The <c>by</c> that the scenario sets, or null.</summary>
     internal BalancerStrategy? WrittenBy { get; private init; }

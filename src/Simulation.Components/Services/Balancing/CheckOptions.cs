@@ -10,6 +10,11 @@ namespace Simulation.Components.Services.Balancing;
 /// </remarks>
 internal sealed record CheckOptions
 {
+    [Option(
+        "What a check does. 'http' sends a request, like HAProxy's 'option httpchk', which waits for a worker of a replica with 'while-waiting: held'. 'connect' only opens a connection, as HAProxy does by default."
+    )]
+    public CheckMethod By { get; init; }
+
     [Option("The interval between the end of one health check and the start of the next.", Min = "1ms")]
     [AlsoWritten("every")]
     [Decision("1s")]
@@ -26,4 +31,14 @@ internal sealed record CheckOptions
 
     [Option("The timeout of one health check.", Min = "1ms", Default = "the value of 'inter'")]
     public SimDuration? Timeout { get; init; }
+}
+
+/// <summary>How a health check tests a replica.</summary>
+internal enum CheckMethod
+{
+    /// <summary>It sends a request.</summary>
+    Http,
+
+    /// <summary>It opens a connection.</summary>
+    Connect,
 }

@@ -17,6 +17,7 @@ internal sealed class OutlierDetector(
 {
     private readonly HostState[] _hosts = new HostState[count];
     private bool[]? _isDiscovered;
+    private SimTime? _updatedAt;
 
     /// <summary>
     /// Whether to act as a circuit breaker. A returning replica is then half-open, so its first failure ejects it
@@ -29,8 +30,15 @@ internal sealed class OutlierDetector(
     /// </summary>
     public Func<int, int, bool> ShareSubset { get; init; } = (_, _) => true;
 
-    /// <summary>Whether a replica is currently ejected.</summary>
-    public bool IsEjected(int index) => clock.Monotonic < _hosts[index].EjectedUntil;
+    /// <summary>
+    /// The time for which a change of health keeps further ones from the load balancer, like Envoy's
+    /// <c>update_merge_window</c>.
+    /// </summary>
+    public SimDuration MergeWindow { get; init; }
+
+    /// <summary>Whether the load balancer currently avoids a replica.</summary>
+    public bool IsEjected(int index) =>
+        clock.Monotonic >= _hosts[index].AvoidedFrom && clock.Monotonic < _hosts[index].EjectedUntil + _hosts[index].Delay;
 
     /// <summary>Forgets the replicas that service discovery no longer lists.</summary>
     public void SetDiscovered(bool[] isDiscovered)
@@ -54,7 +62,7 @@ internal sealed class OutlierDetector(
     {
         ref HostState host = ref _hosts[index];
         bool isHalfOpen = IsCircuitBreaker && host.EjectionCount > 0;
-        if (IsEjected(index) || (++host.Failures < options.Failures && !isHalfOpen) || !MayEject(index))
+        if (IsDetected(index) || (++host.Failures < options.Failures && !isHalfOpen) || !MayEject(index))
         {
             return;
         }
@@ -69,7 +77,22 @@ internal sealed class OutlierDetector(
             ? options.For * (1L << Math.Min(host.EjectionCount - 1, 30))
             : options.For * host.EjectionCount;
         host.EjectedUntil = clock.Monotonic + (length < options.MaxFor ? length : options.MaxFor);
+        host.AvoidedFrom = ScheduleUpdate();
+        host.Delay = host.AvoidedFrom - clock.Monotonic;
         onEjected(index);
+    }
+
+    private bool IsDetected(int index) => clock.Monotonic < _hosts[index].EjectedUntil;
+
+    /// <summary>Returns when the load balancer learns of a change, as in ClusterManagerImpl::scheduleUpdate.</summary>
+    private SimTime ScheduleUpdate()
+    {
+        SimTime now = clock.Monotonic;
+        _updatedAt =
+            _updatedAt > now ? _updatedAt
+            : now - _updatedAt < MergeWindow ? now + MergeWindow
+            : now;
+        return _updatedAt.Value;
     }
 
     private bool MayEject(int candidate)
@@ -84,7 +107,7 @@ internal sealed class OutlierDetector(
         {
             if (ShareSubset(candidate, index))
             {
-                ejected += IsEjected(index) ? 1 : 0;
+                ejected += IsDetected(index) ? 1 : 0;
                 total += _isDiscovered?[index] == false ? 0 : 1;
             }
         }
@@ -103,5 +126,11 @@ internal sealed class OutlierDetector(
 
         /// <summary>The end of the latest ejection.</summary>
         public SimTime EjectedUntil { get; set; }
+
+        /// <summary>When the load balancer learns of the latest ejection.</summary>
+        public SimTime AvoidedFrom { get; set; }
+
+        /// <summary>How late the load balancer learns of the ejection and of its end.</summary>
+        public SimDuration Delay { get; set; }
     }
 }

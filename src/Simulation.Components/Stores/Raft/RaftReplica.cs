@@ -221,7 +221,7 @@ internal partial class RaftReplica(
         {
             Send(client, KvReply.Refused(request.Operation, refusal));
         }
-        else if (_stateMachine.StatusOf(request) is not null && !group.KeyRules.LogsAgain(request))
+        else if (_stateMachine.StatusOf(request) is not null && !request.ReplacesEarlierTries)
         {
             AnswerWrite(client, request, _stateMachine.RecordedResultOf(request));
         }

@@ -17,7 +17,9 @@ internal sealed class StoreClient
 {
     private const int SequenceBits = 40;
 
-    private static readonly SimDuration LossCheckInterval = 1.Seconds;
+    /// <summary>The timeout of a request's first try. It doubles with each retry, up to the checkpoint's.</summary>
+    private static readonly SimDuration FirstTimeout = 1.Seconds;
+
     private static readonly SimDuration RetryDelay = 100.Milliseconds;
 
     private readonly KvCaller _caller;
@@ -44,13 +46,7 @@ internal sealed class StoreClient
         _sequence = (long)(self.Incarnation - 1) << SequenceBits;
         _timeout = layout.Setting.Checkpoint.Timeout;
         _retryTimer = callContext.CreateTimer("store-again", RetryCalls);
-        _caller = new PeerCaller(
-            callContext,
-            [.. CandidateOrder.SortByProximity(self.Node.Place, self.Index, store.Replicas)],
-            LossCheckInterval,
-            OnCallEnded,
-            store.RouteFor(self, self.Index, callContext, world.Random.Split($"snapshots/{self.Name}"))
-        );
+        _caller = KvCaller.For(callContext, store, world.Random.Split($"snapshots/{self.Name}"), OnCallEnded);
     }
 
     /// <summary>Writes a value. Nil deletes it.</summary>
@@ -110,7 +106,7 @@ internal sealed class StoreClient
                 call.Value,
                 Value.Nil
             ),
-            _timeout,
+            call.Timeout < _timeout ? call.Timeout : _timeout,
             call
         );
 
@@ -130,6 +126,7 @@ internal sealed class StoreClient
         }
         else
         {
+            call.Timeout *= end.Reply is null && call.Timeout < _timeout ? 2 : 1;
             _callsToRetry.Enqueue(call);
             _retryTimer.Set(RetryDelay);
         }
@@ -140,5 +137,8 @@ internal sealed class StoreClient
         public Queue<Call> Calls { get; } = new();
     }
 
-    private sealed record Call(KvFunction Function, string Key, Value Value, Action<Value> Done);
+    private sealed record Call(KvFunction Function, string Key, Value Value, Action<Value> Done)
+    {
+        public SimDuration Timeout { get; set; } = FirstTimeout;
+    }
 }

@@ -54,14 +54,14 @@ internal sealed class GatewayChecks
         if (options.Auth is { } auth)
         {
             _tokenCheck = new TokenCheck(auth, context.World.Loop);
-            _keyStoreCaller = CreateCaller(find(auth.KeysFrom), auth.Timeout, OnKeysFetched);
+            _keyStoreCaller = CreateCaller(find(auth.KeysFrom), OnKeysFetched);
         }
 
         if (options.Limit is { } limit)
         {
             _rateLimit = new RequestLimit(limit, context.World.Loop);
             _counterStoreCaller = limit.Shared is { } store
-                ? CreateCaller(find(store), limit.Timeout, OnCounterReply)
+                ? CreateCaller(find(store), OnCounterReply)
                 : null;
         }
     }
@@ -120,14 +120,8 @@ internal sealed class GatewayChecks
         _keyStoreCaller?.TryHandle(source, directions) == true
         || _counterStoreCaller?.TryHandle(source, directions) == true;
 
-    private PeerCaller CreateCaller(Component component, SimDuration timeout, Action<KvCallResult> onEnded) =>
-        new(
-            _context.Line,
-            CandidateOrder.SortByProximity(_context.Self.Node.Place, _context.Number, component.Replicas),
-            timeout,
-            onEnded,
-            component.RouteFor(_context.Self, _context.Number, _context.Line, _context.Random)
-        );
+    private KvCaller CreateCaller(Component component, Action<KvCallResult> onEnded) =>
+        KvCaller.For(_context.Line, component, _context.Random, onEnded);
 
     private KvRequest CreateRequest(StoreSession session, KvFunction function, string key) =>
         new(_callIds.Next(), session.Client, ++session.Sequence, function, key, Value.Nil, Value.Nil);

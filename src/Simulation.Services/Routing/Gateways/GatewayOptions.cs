@@ -1,4 +1,5 @@
 using Simulation.Components.Calls;
+using Simulation.Components.Services.Balancing;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
@@ -27,6 +28,9 @@ internal sealed record GatewayOptions : IValidatedOptions, IReplicaLimits, IHasB
     [Option("The timeout for a call to a backend.", Min = "1ms")]
     [Decision(IsMain = true)]
     public SimDuration Timeout { get; init; } = 15.Seconds;
+
+    [Option("How the gateway selects a replica of each backend.")]
+    public BalancerOptions Balance { get; init; } = new();
 
     [Option("Validates client tokens. If off, all clients are accepted.")]
     public GatewayAuth? Auth { get; init; }

@@ -60,6 +60,7 @@ internal sealed class GatewayReplica(
             {
                 Calls = options.Backends,
                 CallTimeout = options.Timeout,
+                Balance = options.Balance,
                 ForwardSessionTokens = true,
             },
             backends,
@@ -108,6 +109,10 @@ internal sealed class GatewayReplica(
         if (message is KvRequest request)
         {
             OnMessage(target, KvReply.ConnectionRefused(request));
+        }
+        else if (message is HealthProbe probe)
+        {
+            OnMessage(target, new HealthAnswer(probe.Number, IsHealthy: false));
         }
     }
 

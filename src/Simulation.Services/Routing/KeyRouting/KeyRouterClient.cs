@@ -1,7 +1,6 @@
 using Simulation.Components;
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
-using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Services.Routing.KeyRouting;
@@ -34,7 +33,6 @@ internal sealed class KeyRouterClient : IComponentClient
             var own = new ClientContext(context.Address, OnCompleted)
             {
                 Caller = name,
-                AttemptTimeout = context.AttemptTimeout,
                 Hosts = context.Calls.Hosts,
             };
             var meters = new StoreMeters(context.World.Metrics, name, store.Name);
@@ -76,12 +74,6 @@ internal sealed class KeyRouterClient : IComponentClient
             store.Client.Cancel(operation);
         }
     }
-
-    /// <summary>Lets the client of a key-value store try another replica after a refused connection.</summary>
-    public bool TryHandleRefusal(ProcessRef target, object message) =>
-        message is KvRequest request
-        && _callsByOperation.GetValueOrDefault(request.Operation)?.Store is { } store
-        && store.Context.Client.TryHandle(target, KvReply.Unreachable(request));
 
     private void Refuse(OpenCall call)
     {
