@@ -39,6 +39,8 @@ workload:
     keys: {count: 10}
     mix: {read: 100%}
     timeout: 2s
+    # Without retransmission, each lost packet is an error.
+    transport: datagrams
 
 faults:
   - id: loss

@@ -19,7 +19,8 @@ topology: {regions: {eu: {nodes: [n1]}}}
 components:
   api: {kind: service, workers: 10}
 workload:
-  - {name: users, target: api, clients: 2, rate: 2/s, arrival: constant, mix: {read: 100%}, timeout: 1s}
+  # Without retransmission, each lost packet is an error.
+  - {name: users, target: api, clients: 2, rate: 2/s, arrival: constant, mix: {read: 100%}, transport: datagrams}
 slo:
   - name: answered
     good: any succeeded

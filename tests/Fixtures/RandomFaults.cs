@@ -34,6 +34,7 @@ internal static class RandomFaults
             StoreWorld.Plan(StoreWorld.At(4_000 * Rounds)) with
             {
                 Retry = new RetryPlan(),
+                Transport = Transport.Datagrams,
                 Arrival = new Arrival.Open(new UniformUpTo(20.Milliseconds)),
             }
         );

@@ -24,7 +24,7 @@ internal static class StaleReads
         foreach (Operation read in reads)
         {
             Operation? source = Array.Find(writes, write => write.Argument == read.Result);
-            int sourceEnd = source?.CompletedOrder ?? -1;
+            int sourceEnd = source is { Outcome: Outcome.Lost } ? int.MaxValue : source?.CompletedOrder ?? -1;
             bool isStale = Array.Exists(writes, write =>
                 write.Outcome == Outcome.Succeeded
                 && write.InvokedOrder > sourceEnd

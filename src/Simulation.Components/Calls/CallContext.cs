@@ -21,7 +21,11 @@ internal sealed record CallContext(
     /// <param name="timeout">How long the caller waits, which also limits the dial of a new connection.</param>
     public void SendRequest(ProcessRef target, object request, SimDuration timeout)
     {
-        (Address.CurrentProcess!.Connections ??= new()).Take(Hop?.Invoke(target) ?? target, request, Address.World.Loop.Now + timeout);
+        (Address.CurrentProcess!.Connections ??= new()).Take(
+            Hop?.Invoke(target) ?? target,
+            request,
+            Address.World.Loop.Now + timeout
+        );
         Send(target, request);
     }
 

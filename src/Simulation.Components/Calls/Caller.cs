@@ -119,7 +119,8 @@ internal abstract class Caller<TCall>
                 call.Timer.Set(call.BackOff(Now, Context.Hosts.Options.Backoff, !Context.Hosts.AreAllUp));
                 break;
             case CallStep.Pause
-                when rule == RefusalRule.TryOthers && call.RedirectCount % Selector.ReplicasFor(call).Count != 0:
+                when rule == RefusalRule.TryOthers
+                    && call.RedirectCount % Selector.ReplicasFor(call).Count != 0:
                 call.Timer.Set(call.Pause(Now, SimDuration.Zero));
                 break;
             default:

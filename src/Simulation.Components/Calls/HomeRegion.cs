@@ -58,7 +58,11 @@ internal sealed class HomeRegion
         string? home = nearest
             .Select(replica => replica.Node.Place.Region)
             .FirstOrDefault(region => !IsExcluded(world, component, region));
-        return new HomeRegion(client, endpoints, Array.FindAll(nearest, one => one.Node.Place.Region == home));
+        return new HomeRegion(
+            client,
+            endpoints,
+            Array.FindAll(nearest, one => one.Node.Place.Region == home)
+        );
     }
 
     /// <summary>
@@ -86,7 +90,8 @@ internal sealed class HomeRegion
             .Of(_client.World)
             .Assume(
                 ModelAssumption.OtherRegion,
-                $"Clients of '{replica.Owner!.Component}' sent requests to a region other than their nearest. {_endpoints.Rule} "
+                $"Clients of '{replica.Owner!.Component}' sent requests to a region other than their nearest. "
+                    + $"{_endpoints.Rule} "
                     + "Your application can send such requests only if it switches regions itself."
             );
         _assumption.Count++;
@@ -97,7 +102,10 @@ internal sealed class HomeRegion
 
     private void OnFaultsChanged()
     {
-        _isLost = _client.World.ActiveFaults.SelectRegionOf(Place, mustSpareClients: Place.Region == _client.Node.Place.Region);
+        _isLost = _client.World.ActiveFaults.SelectRegionOf(
+            Place,
+            mustSpareClients: Place.Region == _client.Node.Place.Region
+        );
         _isRedirected |= _isLost;
     }
 

@@ -25,11 +25,21 @@ internal class KvCaller(
     /// <param name="target">The component.</param>
     /// <param name="random">The stream for service discovery.</param>
     /// <param name="onEnded">Receives the result of each call that is not withdrawn.</param>
-    public static KvCaller For(CallContext context, Component target, RandomStream random, Action<KvCallResult> onEnded)
+    public static KvCaller For(
+        CallContext context,
+        Component target,
+        RandomStream random,
+        Action<KvCallResult> onEnded
+    )
     {
         ProcessRef self = context.Address;
         Route route = target.RouteFor(self, self.Index, context, random);
-        return new(context, CandidateOrder.SortByProximity(self.Node.Place, self.Index, target.Replicas), onEnded, route)
+        return new(
+            context,
+            CandidateOrder.SortByProximity(self.Node.Place, self.Index, target.Replicas),
+            onEnded,
+            route
+        )
         {
             AfterRefusal = target.RefusalRuleFor(route),
         };
@@ -82,7 +92,9 @@ internal class KvCaller(
 
     /// <summary>Handles a reply or a routing update. Returns false if it is not for this caller.</summary>
     public bool TryHandleMessage(ProcessRef source, object message) =>
-        message is IRoutingUpdate update ? TryHandle(source, update) : message is KvReply reply && TryHandle(source, reply);
+        message is IRoutingUpdate update
+            ? TryHandle(source, update)
+            : message is KvReply reply && TryHandle(source, reply);
 
     protected override bool TryHandleRefusal(ProcessRef target, object message) =>
         message is KvRequest request

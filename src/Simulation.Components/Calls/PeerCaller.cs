@@ -65,12 +65,7 @@ internal sealed class PeerCaller : KvCaller
     {
         if (
             call.IsWaiting
-            && CopiesOf(call)
-                .IsInProgressAt(
-                    Context.Address,
-                    call.LastTarget!,
-                    Selector.ReplicasFor(call)
-                )
+            && CopiesOf(call).IsInProgressAt(Context.Address, call.LastTarget!, Selector.ReplicasFor(call))
             && call.KeepWaiting(Now, _checkInterval) is { } wait
         )
         {

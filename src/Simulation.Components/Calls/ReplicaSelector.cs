@@ -1,6 +1,7 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
+using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Randomness;
 
@@ -77,7 +78,21 @@ internal sealed class ReplicaSelector(
         : null;
 
     /// <inheritdoc cref="StoreSessions.Renew"/>
-    public KvRequest Renew(KvRequest request) => _rules.RecognizesRetries ? request : (_sessions ??= new(CallIdAllocator.Of(callContext.Address.World))).Renew(request);
+    public KvRequest Renew(KvRequest request)
+    {
+        World world = callContext.Address.World;
+        if (!_rules.RecognizesRetries)
+        {
+            return (_sessions ??= new(CallIdAllocator.Of(world))).Renew(request);
+        }
+
+        if (request.TryId != 0 && !KvFunctions.IsRead(request.Function) && nearest[0].Owner is { } store)
+        {
+            StoreSessions.RecordRetry(world, store.Component);
+        }
+
+        return request;
+    }
 
     /// <inheritdoc cref="RingDriver.OnSending"/>
     public KvRequest OnSending(ProcessRef replica, KvRequest request) =>
@@ -177,13 +192,20 @@ internal sealed class ReplicaSelector(
                 break;
         }
 
-        if (call is { ConnectionDraw: not null, ReadConsistency.From: ReadFrom.Replica } && target is not null)
+        if (
+            call is { ConnectionDraw: not null, ReadConsistency.From: ReadFrom.Replica }
+            && target is not null
+        )
         {
             // The address of the readers does not list the primary, which knows nothing about their health.
             do
             {
                 target = PickNext(call);
-            } while (ReferenceEquals(target, source) && !route.PicksPerCall && group.Replicas.Count(one => !callContext.Hosts.IsDraining(one)) > 1);
+            } while (
+                ReferenceEquals(target, source)
+                && !route.PicksPerCall
+                && group.Replicas.Count(one => !callContext.Hosts.IsDraining(one)) > 1
+            );
 
             return target;
         }
@@ -212,7 +234,12 @@ internal sealed class ReplicaSelector(
 
         if (!call.HasLeftGroup)
         {
-            GroupOf(call).OnServed(call.IsRead, replica, call.NeedsLeader || (_rules.RemembersPrimary && !call.IsRead));
+            GroupOf(call)
+                .OnServed(
+                    call.IsRead,
+                    replica,
+                    call.NeedsLeader || (_rules.RemembersPrimary && !call.IsRead)
+                );
         }
     }
 
@@ -251,7 +278,9 @@ internal sealed class ReplicaSelector(
     public void OnDraining(ProcessRef replica) => callContext.Hosts.OnDraining(replica);
 
     private bool Rotates =>
-        _rules.RotatesCalls && !callContext.Address.Node.IsClient && !DriverOptions.AreWritten(callContext.Address.World);
+        _rules.RotatesCalls
+        && !callContext.Address.Node.IsClient
+        && !DriverOptions.AreWritten(callContext.Address.World);
 
     private bool ChoosesHost(RoutedCall call) => !route.PicksPerCall && call.ConnectionDraw is null;
 
@@ -326,6 +355,8 @@ internal sealed class ReplicaSelector(
     private string? RegionFor(RoutedCall call)
     {
         bool hasOwnRouting = call.IsRoaming || (use == DriverUse.Never && !callContext.Address.Node.IsClient);
-        return _driver is not null || hasOwnRouting ? null : _home?.RegionFor(call.ReadConsistency, callContext.Hosts);
+        return _driver is not null || hasOwnRouting
+            ? null
+            : _home?.RegionFor(call.ReadConsistency, callContext.Hosts);
     }
 }

@@ -1,4 +1,5 @@
 using Simulation.Components.Stores;
+using Simulation.Kernel;
 
 namespace Simulation.Components.Calls;
 
@@ -9,7 +10,21 @@ namespace Simulation.Components.Calls;
 /// <param name="ids">The source of session numbers.</param>
 internal sealed class StoreSessions(CallIdAllocator ids)
 {
+    private const string PartPrefix = "retries at ";
+
     private readonly Dictionary<int, (int TryId, int Session)> _latestByClient = [];
+
+    /// <summary>Records that a store without a product has been sent the retry of a write.</summary>
+    public static void RecordRetry(World world, string store)
+    {
+        if (!HasSeenRetry(world, store))
+        {
+            world.Install(PartPrefix + store, new object());
+        }
+    }
+
+    public static bool HasSeenRetry(World world, string store) =>
+        world.Installed<object>(PartPrefix + store) is not null;
 
     /// <summary>
     /// Returns a request under the session of its client's latest retry. Later writes stay in that session, so they

@@ -108,7 +108,17 @@ internal sealed class TransactionCaller(
             new AbandonedTransaction(call.Request)
         );
         TransactionStatus status = call.MayCommit ? TransactionStatus.Unknown : TransactionStatus.Aborted;
-        onEnded(End(call, status, [], call.LastTarget is null ? "its time was over" : "the database is silent") with { IsUnanswered = true });
+        onEnded(
+            End(
+                call,
+                status,
+                [],
+                call.LastTarget is null ? "its time was over" : "the database is silent"
+            ) with
+            {
+                IsUnanswered = true,
+            }
+        );
     }
 
     private void Handle(TransactionCall call, ProcessRef source, TransactionReply reply)
@@ -132,7 +142,9 @@ internal sealed class TransactionCaller(
         {
             call.RecordReply();
             bool isAborted = reply.Status == TransactionStatus.Aborted && !call.MayCommit;
-            onEnded(End(call, isAborted ? TransactionStatus.Aborted : TransactionStatus.Unknown, [], reply.Reason));
+            onEnded(
+                End(call, isAborted ? TransactionStatus.Aborted : TransactionStatus.Unknown, [], reply.Reason)
+            );
         }
     }
 
@@ -140,7 +152,7 @@ internal sealed class TransactionCaller(
     {
         if (
             Writes is not null
-            && request.Steps.Any(step => step.IsWrite)
+            && request.Steps.Any(step => step.LeadsToWrite)
             && _writingTransactions.Add(request.Operation)
         )
         {
@@ -174,7 +186,13 @@ internal sealed class TransactionCaller(
             || (call.Request.End == TransactionEnd.Abort && reason == AbortReason.Requested);
         Close(call.Request.Operation, isAsRequested ? null : reason ?? OpenWait.NoReply);
         RecordCompleted(call.Request, status);
-        TransactionCallResult end = new(status, results, call.LastTarget ?? coordinators[0], reason, call.State);
+        TransactionCallResult end = new(
+            status,
+            results,
+            call.LastTarget ?? coordinators[0],
+            reason,
+            call.State
+        );
         call.State = null;
         return end;
     }

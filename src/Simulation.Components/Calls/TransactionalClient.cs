@@ -112,7 +112,7 @@ internal abstract class TransactionalClient : IComponentClient
         StopPause(transaction);
         transaction.StepCount += request.Steps.Count;
         transaction.End = request.End;
-        transaction.HasWrites |= request.Steps.Any(step => step.IsWrite);
+        transaction.HasWrites |= request.Steps.Any(step => step.LeadsToWrite);
         _caller.Begin(request, TimeLeftOf(transaction), transaction, transaction.Coordinator);
     }
 

@@ -11,7 +11,10 @@ internal sealed class WeakReads(Func<KvRequest, Node, bool> isWeak)
     public static void Install(StoreDeployment deployment, Func<KvRequest, Node, bool> isWeak)
     {
         string component = deployment.Component ?? deployment.Name;
-        if (deployment.KeyRules is { SpreadsWeakReads: true } or { DrawsSecondaries: true } && deployment.World.Installed<WeakReads>(component) is null)
+        if (
+            deployment.KeyRules is { SpreadsWeakReads: true } or { DrawsSecondaries: true }
+            && deployment.World.Installed<WeakReads>(component) is null
+        )
         {
             deployment.World.Install(component, new WeakReads(isWeak));
         }

@@ -68,7 +68,12 @@ internal sealed record KeyRules
 
     /// <summary>Returns the rules of the product that a component names.</summary>
     public static KeyRules Of(ChosenProduct? product) =>
-        OfModel(product) is var rules && product is { ClientsFailOver: true } ? rules with { Endpoints = null } : rules;
+        OfModel(product) is var rules && product is { ClientsFailOver: true }
+            ? rules with
+            {
+                Endpoints = null,
+            }
+            : rules;
 
     /// <summary>Returns the rules of a store with one group. A primary and its standbys remember no requests.</summary>
     public static KeyRules Of(ChosenProduct? product, bool hasPrimary) =>

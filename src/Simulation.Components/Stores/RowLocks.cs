@@ -17,7 +17,7 @@ internal sealed class RowLocks
     private readonly KeyRules _rules;
     private readonly Action<ProcessRef, KvRequest> _serve;
     private readonly Dictionary<string, Row> _rows = new(StringComparer.Ordinal);
-    private readonly Dictionary<(int Operation, string Key), Waiter> _waiters = [];
+    private readonly Dictionary<(int Operation, int Client, string Key), Waiter> _waiters = [];
 
     /// <summary>The locked rows in log order, each with the log position at which it is released.</summary>
     private readonly Queue<(long Position, Row Row)> _held = [];
@@ -52,7 +52,7 @@ internal sealed class RowLocks
         long position
     )
     {
-        if (_waiters.TryGetValue((request.Operation, request.Key), out Waiter? retried))
+        if (_waiters.TryGetValue((request.Operation, request.Client, request.Key), out Waiter? retried))
         {
             (retried.Client, retried.Request) = (client, request);
             return false;
@@ -74,7 +74,7 @@ internal sealed class RowLocks
                 Client = client,
                 Request = request,
             };
-            _waiters.Add((request.Operation, request.Key), waiter);
+            _waiters.Add((request.Operation, request.Client, request.Key), waiter);
             (row.Waiters ??= []).Enqueue(waiter);
             return false;
         }
@@ -130,7 +130,7 @@ internal sealed class RowLocks
     {
         KvRequest request = waiter.Request;
         SimDuration wait = _leader.World.Loop.Now - waiter.Since;
-        _waiters.Remove((request.Operation, request.Key));
+        _waiters.Remove((request.Operation, request.Client, request.Key));
         waiter.Wait.End();
         MechanismLog
             .Record(_leader, "lock-wait", Symptoms.LockWaits, wait.Nanoseconds)

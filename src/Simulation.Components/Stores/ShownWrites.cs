@@ -67,6 +67,17 @@ internal sealed class ShownWrites(StoreDeployment deployment, Node node)
         }
     }
 
+    /// <summary>Reports a write that has just changed a key, even if it overwrote its own earlier copy.</summary>
+    internal void ShowChange(string key, int write, bool isAcceptance)
+    {
+        if (isAcceptance)
+        {
+            Precede(key, write, later: write);
+        }
+
+        Show(key, write, isAcceptance);
+    }
+
     /// <inheritdoc cref="GroundTruth.CounterShardKey"/>
     internal static string CounterShardKey(string key, int owner, int incarnation) =>
         GroundTruth.CounterShardKey(key, owner, incarnation);

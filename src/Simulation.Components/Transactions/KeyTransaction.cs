@@ -7,7 +7,8 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Transactions;
 
 /// <summary>
-/// Runs one key-value operation as a transaction. A read or a plain write is a single statement. Any other update locks
+/// Runs one key-value operation as a transaction. A read, a plain write or an increment is a single statement. Any
+/// other update locks
 /// and reads its row, like <c>SELECT ... FOR UPDATE</c>, and then writes the effect. The owner sends
 /// <see cref="Steps"/> and passes their results to <see cref="Advance"/>, until that returns the reply.
 /// </summary>
@@ -49,11 +50,12 @@ internal sealed class KeyTransaction
                 new(TransactionFunction.ReadForUpdate, request.Key, Value.Nil)
                 {
                     ReadsNumberOnly = request.Function == KvFunction.Increment,
+                    Increment = IsPlainIncrement ? request : null,
                 }
             );
         }
 
-        Steps = reads;
+        (Steps, End) = (reads, IsPlainIncrement ? TransactionEnd.Commit : TransactionEnd.None);
         if (reads.Count == 0)
         {
             Update(current: Value.Nil);
@@ -74,6 +76,11 @@ internal sealed class KeyTransaction
 
     private string IdempotencyRow => IdempotencyRowPrefix + _request.Identity;
 
+    private bool IsPlainIncrement =>
+        !_isIndexed
+        && !HasIdempotencyRow
+        && _request is { Function: KvFunction.Increment, Ttl.Nanoseconds: 0 };
+
     private bool IsBlindWrite =>
         !_isIndexed
         && _request.Function == KvFunction.Write
@@ -92,6 +99,12 @@ internal sealed class KeyTransaction
 
         if (End == TransactionEnd.Commit)
         {
+            if (IsPlainIncrement)
+            {
+                _request = _rules.Stamp(_request, server, server.Node.Clock.Now);
+                Update(results[0]);
+            }
+
             return Reply;
         }
 

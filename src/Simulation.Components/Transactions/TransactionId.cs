@@ -3,8 +3,8 @@ using Simulation.Components.Waits;
 namespace Simulation.Components.Transactions;
 
 /// <summary>
-/// Identifies one attempt at a transaction. Retrying a transaction at another node starts a new attempt. At most
-/// one attempt of an operation commits.
+/// Identifies one attempt at a transaction. Sending a transaction to another node starts a new attempt. At most
+/// one attempt of a <see cref="Submission"/> commits.
 /// </summary>
 /// <param name="Operation">The transaction's index in the history.</param>
 /// <param name="Coordinator">The coordinator's index in the database.</param>
@@ -16,9 +16,15 @@ internal readonly record struct TransactionId(int Operation, int Coordinator, in
     /// </summary>
     public int Restarts { get; init; }
 
+    /// <inheritdoc cref="TransactionRequest.Run"/>
+    public int Run { get; init; }
+
+    /// <summary>The client's run of the operation. Each run is another transaction to the database.</summary>
+    public (int Operation, int Run) Submission => (Operation, Run);
+
     /// <summary>Formats the id like <c>t7@2.1</c>, or like <c>t7@2.1+1</c> after a restart.</summary>
     public override string ToString() =>
-        $"t{Operation}@{Coordinator}.{Incarnation}{(Restarts == 0 ? "" : $"+{Restarts}")}";
+        $"t{Operation}@{Coordinator}.{Incarnation}{(Run + Restarts == 0 ? "" : $"+{Run + Restarts}")}";
 }
 
 /// <summary>The transaction metadata in every request to a shard.</summary>

@@ -56,6 +56,14 @@ internal readonly record struct TransactionStep(TransactionFunction Function, st
     /// <summary>Whether the step reads a counter for an increment, and so omits the row's payload.</summary>
     internal bool ReadsNumberOnly { get; init; }
 
+    /// <summary>
+    /// The increment that the coordinator writes after this read, as in <c>SET n = n + 1</c>, or null.
+    /// </summary>
+    internal KvRequest? Increment { get; init; }
+
+    /// <summary>Whether the step, or one that the coordinator adds for it, changes its key.</summary>
+    internal bool LeadsToWrite => IsWrite || Increment is not null;
+
     /// <summary>Whether the step changes its key. All other steps return what they read.</summary>
     internal bool IsWrite =>
         Function is TransactionFunction.Write or TransactionFunction.Append or TransactionFunction.Insert;
@@ -86,7 +94,7 @@ internal sealed record TransactionRequest(
     internal int TryId { get; init; }
 
     /// <summary>A number that tells this run of the transaction from the client's earlier ones.</summary>
-    internal int Restarts { get; init; }
+    internal int Run { get; init; }
 
     /// <summary>Whether the client has sent these steps before, and has closed that try without a reply.</summary>
     internal bool ReplacesEarlierTries { get; init; }
@@ -95,7 +103,7 @@ internal sealed record TransactionRequest(
 
     bool ITryRequest.ReplacesEarlierTries => ReplacesEarlierTries;
 
-    (int, int) ITryMessage.Exchange => (Operation, FirstStep);
+    (int, int) ITryMessage.Exchange => (Operation, FirstStep ^ (Run << 20));
 
     /// <summary>
     /// The number of the write that caused this one, for the <see cref="WriteLedger"/>. Null if the transaction keeps
@@ -211,9 +219,12 @@ internal sealed record TransactionReply(
     /// <inheritdoc cref="KvReply.TryId"/>
     internal int? TryId { get; init; }
 
+    /// <inheritdoc cref="TransactionRequest.Run"/>
+    internal int Run { get; init; }
+
     int? ITryReply.TryId => TryId;
 
-    (int, int) ITryMessage.Exchange => (Operation, FirstStep);
+    (int, int) ITryMessage.Exchange => (Operation, FirstStep ^ (Run << 20));
 
     /// <summary>
     /// The zero-based position of the transaction's last change in the global order. Null if there is no such order

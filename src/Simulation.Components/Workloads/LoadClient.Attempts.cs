@@ -61,7 +61,9 @@ internal abstract partial class LoadClient<TOpen>
         Target target = TargetOf(open);
         object message = open.RequestFor(target.SendsDeadlines ? timeout : null, tryId);
         return target.Route.Wrap(
-            message is KvRequest request ? target.Selector.OnSending(replica, target.Selector.Renew(request)) : message
+            message is KvRequest request
+                ? target.Selector.OnSending(replica, target.Selector.Renew(request))
+                : message
         );
     }
 
@@ -129,7 +131,10 @@ internal abstract partial class LoadClient<TOpen>
 
         // The results of two runs of a transaction must not mix.
         bool isMidway = open.Request is TransactionRequest { FirstStep: > 0 };
-        open.EndTry(World.Network.NextTryId(), retry.ClosesAttempts || open.HasClosedTries || (runsAgain && isMidway));
+        open.EndTry(
+            World.Network.NextTryId(),
+            retry.ClosesAttempts || open.HasClosedTries || (runsAgain && isMidway)
+        );
         if (runsAgain)
         {
             open.BeginConnection(CallIdAllocator.Of(World).Next());

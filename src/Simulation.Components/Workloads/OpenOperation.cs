@@ -18,7 +18,7 @@ internal class OpenOperation(ProcessTimer timer) : RoutedCall(timer)
     /// <summary>The request of the latest attempt that the client has closed, or null.</summary>
     private object? _closedRequest;
 
-    private (int Connection, int Restarts)? _rerun;
+    private (int Connection, int Run)? _rerun;
 
     /// <summary>The component that the operation calls.</summary>
     public IClientTarget Target { get; set; } = null!;
@@ -74,7 +74,7 @@ internal class OpenOperation(ProcessTimer timer) : RoutedCall(timer)
             {
                 TryId = tryId,
                 ReplacesEarlierTries = ReferenceEquals(request, _closedRequest),
-                Restarts = _rerun?.Restarts ?? 0,
+                Run = _rerun?.Run ?? 0,
             },
             _ => Request!,
         };
@@ -83,7 +83,7 @@ internal class OpenOperation(ProcessTimer timer) : RoutedCall(timer)
     public int Connection => _rerun?.Connection ?? Process;
 
     /// <summary>Whether an earlier run of the operation's transaction may have committed.</summary>
-    protected bool IsRerun => _rerun is not null;
+    public bool IsRerun => _rerun is not null;
 
     /// <summary>Moves the operation to a connection on which its transaction is unknown.</summary>
     public void BeginConnection(int connection) => _rerun = (connection, RetryCount);

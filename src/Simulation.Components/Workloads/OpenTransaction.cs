@@ -69,7 +69,13 @@ internal sealed class OpenTransaction(ProcessTimer timer, WrittenSize? written, 
             end = TransactionEnd.Commit;
         }
 
-        return new TransactionRequest(Operation, Connection, first, _state.StepsFrom(first, _sentStepCount), end)
+        return new TransactionRequest(
+            Operation,
+            Connection,
+            first,
+            _state.StepsFrom(first, _sentStepCount),
+            end
+        )
         {
             Waits = Wait.Request,
             Consistency = Consistency,

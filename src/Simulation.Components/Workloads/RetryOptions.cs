@@ -14,7 +14,8 @@ public sealed record RetryOptions
 
     [Option(
         "The timeout of each attempt, including the last. The client ignores a later reply. Without this key, it "
-            + "retries after the workload's 'timeout' divided by the number of attempts, or after 250ms if that is longer, but still accepts a reply to an earlier attempt."
+            + "retries after the workload's 'timeout' divided by the number of attempts, or after 250ms if "
+            + "that is longer, but still accepts a reply to an earlier attempt."
     )]
     [AlsoWritten("per-try-timeout")]
     [Decision]

@@ -57,7 +57,8 @@ internal class StatementClient(Workload workload, int number) : KvClient(workloa
                 open.HasNoEffect = open.IsFinalAbort(source, reply);
                 Refuse(open, $"{Functions.Aborted}: {reply.Reason}");
                 break;
-            case TransactionStatus.Redirect when open.UnansweredCount <= 1:
+            case TransactionStatus.Redirect
+                when open.UnansweredCount <= 1 || open is { IsRerun: true, Transaction.FirstStep: 0 }:
                 FollowRedirect(open, source, reply.Target, reply.Hint);
                 break;
             default:
@@ -87,7 +88,8 @@ internal class StatementClient(Workload workload, int number) : KvClient(workloa
 
     /// <inheritdoc/>
     protected override bool CanChangeReplica(OpenRequest open) =>
-        open is not OpenStatement statement || statement is { Transaction.FirstStep: 0, UnansweredCount: 0 };
+        open is not OpenStatement statement
+        || statement is { Transaction.FirstStep: 0 } and ({ UnansweredCount: 0 } or { IsRerun: true });
 
     /// <inheritdoc/>
     protected override void Abandon(OpenRequest open)

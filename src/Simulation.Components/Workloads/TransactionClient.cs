@@ -73,7 +73,7 @@ internal sealed class TransactionClient(Workload workload, int number)
 
     /// <inheritdoc/>
     protected override bool CanChangeReplica(OpenTransaction open) =>
-        open is { HasProgressed: false, UnansweredCount: 0 };
+        open is { HasProgressed: false } and ({ UnansweredCount: 0 } or { IsRerun: true });
 
     /// <inheritdoc/>
     protected override void Abandon(OpenTransaction open)
@@ -95,7 +95,8 @@ internal sealed class TransactionClient(Workload workload, int number)
                 open.IsAborted = open.IsFinalAbort(source, reply);
                 Refuse(open, $"{Functions.Aborted}: {reply.Reason}");
                 break;
-            case TransactionStatus.Redirect when open is { HasProgressed: false, UnansweredCount: <= 1 }:
+            case TransactionStatus.Redirect
+                when open is { HasProgressed: false } and ({ UnansweredCount: <= 1 } or { IsRerun: true }):
                 FollowRedirect(open, source, reply.Target, reply.Hint);
                 break;
             case TransactionStatus.Redirect:

@@ -219,7 +219,8 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
 
     [Option(
         "The timeout of an operation, including retries. An operation that gets no reply in time counts as "
-            + "failed, with an unknown outcome. Without 'rate', the default is at least ten times the latency that the clients and the service times imply.",
+            + "failed, with an unknown outcome. Without 'rate', the default is at least ten times the latency "
+            + "that the clients and the service times imply.",
         Max = "365d"
     )]
     [MainFact]
@@ -243,7 +244,9 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
     public RetryOptions? Retry { get; init; }
 
     [Option(
-        "Whether a refused connection fails the attempt. If false, the client keeps trying replicas until 'timeout'. By default, the client of a store or broker keeps trying, and an HTTP client tries each replica once."
+        "Whether a refused connection fails the attempt. If false, the client keeps trying replicas until "
+            + "'timeout'. By default, the client of a store or broker keeps trying, and an HTTP client "
+            + "tries each replica once."
     )]
     public bool FailFast
     {
@@ -255,7 +258,8 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
     internal bool? WrittenFailFast { get; private init; }
 
     [Option(
-        "The transport between clients and the component. 'tcp' retransmits a lost message after 200 ms and doubles the delay each time. 'datagrams' never retransmits."
+        "The transport between clients and the component. 'tcp' retransmits a lost message after 200 ms and "
+            + "doubles the delay each time. 'datagrams' never retransmits."
     )]
     public Transport Transport { get; init; } = Transport.Tcp;
 

@@ -80,7 +80,15 @@ internal sealed record WorkloadPlan
         this with
         {
             Timeout = timeout,
-            Retry = Retry is null ? null : Retry with { DefaultAttemptTimeout = SimDuration.Max(timeout / (Retry.Count + 1L), RetryOptions.ShortestDefaultWait) },
+            Retry = Retry is null
+                ? null
+                : Retry with
+                {
+                    DefaultAttemptTimeout = SimDuration.Max(
+                        timeout / (Retry.Count + 1L),
+                        RetryOptions.ShortestDefaultWait
+                    ),
+                },
         };
 
     /// <summary>The producer settings for the <c>messages</c> workload.</summary>

@@ -24,7 +24,8 @@ internal sealed class DirectCacheCalls(
     private readonly Dictionary<int, DirectCall> _callsByOperation = [];
     private bool _hasBegun;
 
-    private TimerPool<DirectCall> Timers => field ??= new(context, "cache", call => OnFailure(call, isRefused: false));
+    private TimerPool<DirectCall> Timers =>
+        field ??= new(context, "cache", call => OnFailure(call, isRefused: false));
 
     public void Begin(ProcessRef client, KvRequest request)
     {
@@ -67,7 +68,11 @@ internal sealed class DirectCacheCalls(
     /// <summary>Ends the wait for a cache node that has refused the connection.</summary>
     public void OnRefused(ProcessRef node, KvRequest request)
     {
-        if (_callsByOperation.TryGetValue(request.Operation, out DirectCall? call) && call is { Reply: null } && call.Awaited[0] == node)
+        if (
+            _callsByOperation.TryGetValue(request.Operation, out DirectCall? call)
+            && call is { Reply: null }
+            && call.Awaited[0] == node
+        )
         {
             Timers.Stop(call.Timer!);
             OnFailure(call, isRefused: true);
@@ -95,7 +100,7 @@ internal sealed class DirectCacheCalls(
         {
             End(
                 call,
-                isRefused ? KvReply.Refused(request.Operation, "the cache node refused the connection")
+                isRefused ? KvReply.Refused(request.Operation, "connection refused")
                     : call.IsRead ? KvReply.Refused(request.Operation, TimedOut)
                     : KvReply.Unknown(request.Operation, TimedOut)
             );

@@ -10,7 +10,8 @@ internal sealed partial record DatabaseOptions : IKeyStoreOptions, IReplicatedOp
 {
     GroupSettings IReplicatedOptions.GroupSettings => DatabasePlan.Resolve(this).Store.GroupSettings;
 
-    KeyRules IKeyStoreOptions.KeyRules => KeyRules.Of(Product, DatabasePlan.Resolve(this).Store.Protocol.Name == PrimaryBackupStore.Name);
+    KeyRules IKeyStoreOptions.KeyRules =>
+        KeyRules.Of(Product, DatabasePlan.Resolve(this).Store.Protocol.Name == PrimaryBackupStore.Name);
 
     ChosenProduct? IKeyStoreOptions.Product => Product;
 

@@ -25,7 +25,11 @@ internal sealed class ConnectionPool
     /// <param name="endsAt">When the caller stops waiting, which ends a dial.</param>
     public void Take(ProcessRef target, object request, SimTime endsAt)
     {
-        ref int idle = ref CollectionsMarshal.GetValueRefOrAddDefault(_idleCountByTarget, target, out bool isKnown);
+        ref int idle = ref CollectionsMarshal.GetValueRefOrAddDefault(
+            _idleCountByTarget,
+            target,
+            out bool isKnown
+        );
         _dial = isKnown && idle == 0 ? (request, endsAt) : default;
         idle = Math.Max(0, idle - 1);
     }
@@ -41,5 +45,6 @@ internal sealed class ConnectionPool
     }
 
     /// <summary>Returns when the dial for a request ends, or null if it uses an established connection.</summary>
-    public SimTime? DialEndOf(object request) => ReferenceEquals(request, _dial.Request) ? _dial.EndsAt : null;
+    public SimTime? DialEndOf(object request) =>
+        ReferenceEquals(request, _dial.Request) ? _dial.EndsAt : null;
 }

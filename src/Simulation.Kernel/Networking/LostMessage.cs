@@ -50,7 +50,10 @@ internal sealed class LostMessage : SimEvent
         // The first retransmission is a tail loss probe, which does not double the timeout.
         int doublings = isHandshake ? _retryCount : Math.Max(0, _retryCount - 1);
         SimDuration wait = (isHandshake ? HandshakeTimeout : InitialTimeout) * (1L << doublings);
-        if (_retryCount++ < (isHandshake ? MaxHandshakeRetries : MaxRetries) && !(loop.Now + wait >= _dialEndsAt))
+        if (
+            _retryCount++ < (isHandshake ? MaxHandshakeRetries : MaxRetries)
+            && !(loop.Now + wait >= _dialEndsAt)
+        )
         {
             loop.After(wait < MaxTimeout ? wait : MaxTimeout, this);
         }

@@ -327,7 +327,7 @@ public sealed class Network
         }
 
         Carry(link, source, target, message, sizeBytes, extra);
-        if (link.ShouldDuplicate() && !(source.IsMeshed && target.IsMeshed) && !IsPooled(source, target))
+        if (link.ShouldDuplicate() && !(source.IsMeshed && target.IsMeshed))
         {
             _duplicatedCounter.Add();
             source.LastDuplicatedAt = target.LastDuplicatedAt = _world.Loop.Now;
@@ -444,7 +444,10 @@ public sealed class Network
     /// </summary>
     private void ScheduleRetransmit(in Packet packet)
     {
-        if (packet is { Connection: null, Message: not LivenessProbe } && IsPooled(packet.Source, packet.Target))
+        if (
+            packet is { Connection: null, Message: not LivenessProbe }
+            && IsPooled(packet.Source, packet.Target)
+        )
         {
             LostMessage lost =
                 _currentRetransmit is { } again && ReferenceEquals(again.Packet.Message, packet.Message)
@@ -455,7 +458,9 @@ public sealed class Network
     }
 
     private static bool IsPooled(ProcessRef source, ProcessRef target) =>
-        source.Channel != Channel.None || target.Channel != Channel.None || ConnectionPool.Joins(source, target);
+        source.Channel != Channel.None
+        || target.Channel != Channel.None
+        || ConnectionPool.Joins(source, target);
 
     private bool PassesRules(in Packet packet, out Transit extra)
     {

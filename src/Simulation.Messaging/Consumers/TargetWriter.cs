@@ -25,10 +25,7 @@ internal sealed class TargetWriter
         _callIds = CallIdAllocator.Of(callContext.Address.World);
         _clientId = _callIds.Next();
         _client = target.Component.CreateClient(
-            new ClientContext(callContext.Address, OnCompleted)
-            {
-                    Hosts = callContext.Hosts,
-            }
+            new ClientContext(callContext.Address, OnCompleted) { Hosts = callContext.Hosts }
         );
     }
 

@@ -7,14 +7,18 @@ using Simulation.Kernel.Time;
 namespace Simulation.Messaging.Events;
 
 /// <summary>
-/// An application's client for the event store. It tries the last known leader, follows redirects, and waits for a reply
+/// An application's client for the event store. It tries the last known leader, follows redirects, and waits for a
+/// reply
 /// until the call's timeout.
 /// </summary>
 /// <param name="context">The calling process.</param>
 /// <param name="replicas">The replicas, nearest first. Must not be empty.</param>
 /// <param name="onEnded">Receives the result of each call.</param>
-internal sealed class EventStoreClient(CallContext context, ProcessRef[] replicas, Action<StoreCallResult> onEnded)
-    : PooledCaller<EventCall>(context, new(context, context.Address.Index, replicas, Route.ToAny))
+internal sealed class EventStoreClient(
+    CallContext context,
+    ProcessRef[] replicas,
+    Action<StoreCallResult> onEnded
+) : PooledCaller<EventCall>(context, new(context, context.Address.Index, replicas, Route.ToAny))
 {
     /// <summary>Starts a call.</summary>
     /// <param name="request">The request, with a unique call number.</param>

@@ -70,7 +70,8 @@ internal sealed class WorkloadCauses
         ];
         _usualLatency = cell.Faults.Count > 0 ? new LatencyHistogram() : null;
         _slowAfter = workload.Plan.Timeout / 2;
-        _stopDelayMax = SimDuration.Max(workload.Plan.Timeout, cell.Workloads.Max(one => one.Timeout)) + 2.Seconds;
+        _stopDelayMax =
+            SimDuration.Max(workload.Plan.Timeout, cell.Workloads.Max(one => one.Timeout)) + 2.Seconds;
         workload.Waits = _log = new WaitLog(OnEnded);
     }
 

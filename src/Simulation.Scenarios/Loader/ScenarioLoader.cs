@@ -295,16 +295,12 @@ public sealed class ScenarioLoader
         _unusedOptions.Add(written, bound, products.WarningBySetting);
         ScenarioSecrets.Register(script?.AddTo(written) ?? written, []);
         ScenarioVocabulary.Register(bound with { UserCode = _extensions.Gate }, map, resolved, _problems);
-        return WithSources(
-            bound with
-            {
-                Programs = programs.Programs,
-                Stages = new(map, written, expanded) { Parameters = resolved },
-            },
-            plain,
-            settings,
-            script
-        );
+        bound = bound with
+        {
+            Programs = programs.Programs,
+            Stages = new(map, written, expanded) { Parameters = resolved },
+        };
+        return WithSources(bound, plain, settings, script);
     }
 
     /// <summary>Only a real run uses <c>real</c>, and only a script can use a parameter that no value names.</summary>

@@ -72,7 +72,9 @@ internal sealed class ClientPlanner(ScenarioCell cell, IReadOnlyList<Component> 
             return load;
         }
 
-        var implied = new SimDuration((long)Math.Ceiling(Math.Min(TimeoutsPerLatency * LatencyOf(load), 86_400)) * 1.Seconds.Nanoseconds);
+        var implied = new SimDuration(
+            (long)Math.Ceiling(Math.Min(TimeoutsPerLatency * LatencyOf(load), 86_400)) * 1.Seconds.Nanoseconds
+        );
         return implied > load.Plan.Timeout ? load with { Plan = load.Plan.WithTimeout(implied) } : load;
     }
 
@@ -84,7 +86,8 @@ internal sealed class ClientPlanner(ScenarioCell cell, IReadOnlyList<Component> 
         {
             if (
                 ComponentGraph.Find(cell.Components, name)?.Options is not IReplicaLimits limits
-                || components.FirstOrDefault(one => one.Name == name)?.Replicas is not [{ Node: var node }, ..] replicas
+                || components.FirstOrDefault(one => one.Name == name)?.Replicas
+                    is not [{ Node: var node }, ..] replicas
             )
             {
                 continue;
@@ -95,13 +98,18 @@ internal sealed class ClientPlanner(ScenarioCell cell, IReadOnlyList<Component> 
             {
                 RequestType type = sent with { Endpoint = endpoint };
                 idle += count * limits.ServiceSecondsOf(type);
-                busy += count * limits.BusySecondsOf(type, node) / (limits.IsServedByAnyReplica(type, node) ? replicas.Count : 1);
+                busy +=
+                    count
+                    * limits.BusySecondsOf(type, node)
+                    / (limits.IsServedByAnyReplica(type, node) ? replicas.Count : 1);
             }
 
             busiest = Math.Max(busiest, busy);
         }
 
-        int clients = cell.Workloads.Where(one => one.Rate is null).Sum(one => (int)WorkloadPlanner.PeakRateOf(cell, one));
+        int clients = cell
+            .Workloads.Where(one => one.Rate is null)
+            .Sum(one => (int)WorkloadPlanner.PeakRateOf(cell, one));
         return Math.Max(idle, (clients * busiest) - (load.Options.Think?.EstimateMeanSeconds() ?? 0));
     }
 

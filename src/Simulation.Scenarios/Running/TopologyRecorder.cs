@@ -1,5 +1,7 @@
 using Simulation.Components;
+using Simulation.Components.Calls;
 using Simulation.Components.Faults;
+using Simulation.Components.Stores;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Determinism;
 using Simulation.Kernel.Faults;
@@ -7,6 +9,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Kernel.Topologies;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Causes;
 using Simulation.Scenarios.Loading;
@@ -21,6 +24,11 @@ namespace Simulation.Scenarios.Running;
 /// </summary>
 internal sealed class TopologyRecorder
 {
+    private static readonly BuiltFact RetryFact = new(
+        new(FactTopic.Replication, "sessions", null, new("", "", "applies a retried write once")),
+        FactSource.Default
+    );
+
     private const int ActivationsMax = 1_000;
     private const int LinksMax = 64;
 
@@ -126,6 +134,9 @@ internal sealed class TopologyRecorder
                         member with
                         {
                             LeaderRole = _leaderRoles.GetValueOrDefault(index, member.LeaderRole),
+                            Facts = HasRecognizedRetry(member.Name)
+                                ? [.. member.Facts, RetryFact]
+                                : member.Facts,
                         }
                 ),
             ],
@@ -259,4 +270,8 @@ internal sealed class TopologyRecorder
                     ],
                 },
         ];
+
+    private bool HasRecognizedRetry(string component) =>
+        StoreSessions.HasSeenRetry(_live.World, component)
+        && ComponentGraph.Find(_cell.Components, component)?.Options is IKeyStoreOptions { Product: null };
 }

@@ -120,7 +120,8 @@ internal sealed class ActiveChecks
         {
             CompleteCheck(
                 index,
-                replica is { AcceptsConnections: true, CurrentProcess: not IServiceProcess { IsStarting: true } }
+                replica
+                    is { AcceptsConnections: true, CurrentProcess: not IServiceProcess { IsStarting: true } }
             );
         }
         else if (network.Refuses(caller, replica))

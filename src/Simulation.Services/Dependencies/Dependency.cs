@@ -170,17 +170,9 @@ internal sealed class Dependency(
             return null;
         }
 
-        if (reply.Failure == FailureKind.ConnectFailure)
+        if (reply.Failure == FailureKind.ConnectFailure && TryRedial(attempt, source, reply))
         {
-            attempt.Call!.RefusedBy = source;
-            if (attempt.Redials < ConnectRetries && RedialDelay < attempt.TimeRemaining(Now))
-            {
-                attempt.Redials++;
-                balancer.EndRequest(attempt.ReplicaIndex);
-                attempt.RecordRefusal(reply.Reason!);
-                attempt.Timer.Set(attempt.Pause(Now, RedialDelay));
-                return null;
-            }
+            return null;
         }
 
         balancer.RecordLatency(attempt.ReplicaIndex, Now - attempt.SentAt);
@@ -296,7 +288,8 @@ internal sealed class Dependency(
 
     protected override ProcessRef PickFirst(Attempt call) => routing.PickFirstReplica(call);
 
-    protected override ProcessRef PickNext(Attempt call) => call.Redials > 0 ? call.LastTarget! : routing.PickNextReplica(call);
+    protected override ProcessRef PickNext(Attempt call) =>
+        call.Redials > 0 ? call.LastTarget! : routing.PickNextReplica(call);
 
     protected override void OnRouteChanged() => routing.Refresh();
 
@@ -382,5 +375,21 @@ internal sealed class Dependency(
         }
 
         call.Timer.Set(wait);
+    }
+
+    /// <summary>Records a refused connection. Returns whether the proxy connects again, as HAProxy does.</summary>
+    private bool TryRedial(Attempt attempt, ProcessRef source, KvReply reply)
+    {
+        attempt.Call!.RefusedBy = source;
+        if (attempt.Redials >= ConnectRetries || RedialDelay >= attempt.TimeRemaining(Now))
+        {
+            return false;
+        }
+
+        attempt.Redials++;
+        balancer.EndRequest(attempt.ReplicaIndex);
+        attempt.RecordRefusal(reply.Reason!);
+        attempt.Timer.Set(attempt.Pause(Now, RedialDelay));
+        return true;
     }
 }

@@ -127,11 +127,15 @@ internal sealed class DependencyFactory(
     }
 
     /// <summary>
-    /// Returns the callee's replicas in the caller's region, if the caller runs in each of the callee's several regions.
+    /// Returns the callee's replicas in the caller's region, if the caller runs in each of the callee's several
+    /// regions.
     /// </summary>
     private ProcessRef[]? MirroredReplicasOf(Component callee)
     {
-        ProcessRef[] local = [.. callee.Replicas.Where(one => one.Node.Place.Region == address.Node.Place.Region)];
+        ProcessRef[] local =
+        [
+            .. callee.Replicas.Where(one => one.Node.Place.Region == address.Node.Place.Region),
+        ];
         if (local.Length == 0 || local.Length == callee.Replicas.Count)
         {
             return null;
@@ -139,7 +143,9 @@ internal sealed class DependencyFactory(
 
         HashSet<string> ownRegions =
         [
-            .. world.Processes.Where(one => one.GroupName == address.GroupName).Select(one => one.Node.Place.Region),
+            .. world
+                .Processes.Where(one => one.GroupName == address.GroupName)
+                .Select(one => one.Node.Place.Region),
         ];
         return callee.Replicas.All(one => ownRegions.Contains(one.Node.Place.Region)) ? local : null;
     }
@@ -161,7 +167,10 @@ internal sealed class DependencyFactory(
             EjectsReplicas = options.Balance.EjectsReplicas,
             Rules = rules,
             LocalReplicas =
-                rules is null && options.Balance.WrittenBy is null && !route.ChoosesRegion && !component.IsDataStore
+                rules is null
+                && options.Balance.WrittenBy is null
+                && !route.ChoosesRegion
+                && !component.IsDataStore
                     ? MirroredReplicasOf(component)
                     : null,
         };

@@ -227,11 +227,14 @@ internal sealed record ServiceOptions : IValidatedOptions, IConditionalOptions, 
 
     double IReplicaLimits.ServiceSecondsOf(RequestType request) => ServiceSecondsOf(request);
 
-    private double ServiceSecondsOf(RequestType request) => (Endpoints
-            .Where(one => request.Endpoint is null || one.Key == request.Endpoint)
-            .Select(one => one.Value.ServiceTime)
-            .FirstOrDefault()
-            ?? EffectiveServiceTime).EstimateMeanSeconds();
+    private double ServiceSecondsOf(RequestType request) =>
+        (
+            Endpoints
+                .Where(one => request.Endpoint is null || one.Key == request.Endpoint)
+                .Select(one => one.Value.ServiceTime)
+                .FirstOrDefault()
+            ?? EffectiveServiceTime
+        ).EstimateMeanSeconds();
 
     double IReplicaLimits.BusySecondsOf(RequestType request, Node node)
     {

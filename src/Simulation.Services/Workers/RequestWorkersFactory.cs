@@ -33,18 +33,19 @@ internal static class RequestWorkersFactory
         Action<Job> onDone
     )
     {
-        Node node = address.Node;
         ContainerCpu? cpu = CreateCpu(address, name, options, createTimer);
-        MetricRegistry metrics = world.Metrics;
         var label = ("replica", address.Name);
-        var meters = new StationMeters(metrics, name, label)
+        var meters = new StationMeters(world.Metrics, name, label)
         {
-            CpuWaits = node.Processor is null && cpu is null ? null : metrics.Samples(name, "cpu-wait"),
+            CpuWaits =
+                address.Node.Processor is null && cpu is null
+                    ? null
+                    : world.Metrics.Samples(name, "cpu-wait"),
         };
         if (options.Batch is { } batch)
         {
             model?.WarmUp = batch.WarmUp;
-            SampleSeries sizes = metrics.Samples(name, "batch-size", label);
+            SampleSeries sizes = world.Metrics.Samples(name, "batch-size", label);
             var instances = new BatchWork(
                 address,
                 createTimer,
@@ -63,16 +64,11 @@ internal static class RequestWorkersFactory
             return instances;
         }
 
-        var station = new StationOptions
-        {
-            Workers = options.Workers,
-            Queue = options.Queue,
-            HoldsWorkers = options.WhileWaiting == WaitingWorkers.Held,
-        };
+        StationOptions station = StationOf(options);
         RandomStream work = random.Split("service");
         long Draw(Job job) =>
             serviceTimeOf(job).Draw(work) + (address.Faults?.AddedServiceTime.Nanoseconds ?? 0);
-        var workers = new WorkStation<Job>(node, createTimer, station, work, OnDone, meters, OnBegun)
+        var workers = new WorkStation<Job>(address.Node, createTimer, station, work, OnDone, meters, OnBegun)
         {
             Cpu = cpu,
             DrawServiceTime = Draw,
@@ -86,6 +82,14 @@ internal static class RequestWorkersFactory
             onDone(job);
         }
     }
+
+    private static StationOptions StationOf(ServiceOptions options) =>
+        new()
+        {
+            Workers = options.Workers,
+            Queue = options.Queue,
+            HoldsWorkers = options.WhileWaiting == WaitingWorkers.Held,
+        };
 
     /// <summary>Returns the CPU accounting of a pod with a limit, start-up work or shared cores, or null.</summary>
     private static ContainerCpu? CreateCpu(

@@ -135,6 +135,9 @@ internal static class AuroraGlobal
                 Takes = Timing.Between(20.Seconds, 50.Seconds),
             },
         };
-        return AmazonDatabases.Expand(values, [], options) with { ClientsFailOver = values.Flag(StoreKeyRules.DcFailover.Name) };
+        return AmazonDatabases.Expand(values, [], options) with
+        {
+            ClientsFailOver = values.Flag(StoreKeyRules.DcFailover.Name),
+        };
     }
 }

@@ -71,7 +71,9 @@ internal static class StoreKeyRules
             RotatesCalls = true,
         };
 
-    /// <summary>Source: MongoDB Manual, "Default MongoDB Read Concerns/Write Concerns" and "Retryable Writes".</summary>
+    /// <summary>
+    /// Source: MongoDB Manual, "Default MongoDB Read Concerns/Write Concerns" and "Retryable Writes".
+    /// </summary>
     public static KeyRules MongoDb { get; } =
         new()
         {

@@ -139,7 +139,7 @@ public sealed class DeadlineTests
         test.Add("n2");
         test.Add("n3");
         var truth = new GroundTruth();
-        var store = new Component("store", "silent", [silent], truth);
+        var store = new Component("store", "silent", [silent], truth) { IsDataStore = true };
         Component front = Callers[kind](new ComponentDeployment(test.World, "front", truth, [store]));
         ProcessRef client = test.Add("client", self => self.RunAfter(RequestTime - SimTime.Zero, () =>
                 {
@@ -194,8 +194,14 @@ public sealed class DeadlineTests
                 Late.Add($"{now} {packet.Source.Name} -> {packet.Target.Name} {packet.Message}");
             }
 
-            bool isLost = ReferenceEquals(packet.Target, store) || packet.Message is TransactionRequest;
-            return !isLost && ReferenceEquals(packet.Source.Node, packet.Target.Node)
+            // A refused request is sent again until its timeout, whereas TCP would retransmit a dropped one.
+            if (ReferenceEquals(packet.Target, store) || packet.Message is TransactionRequest)
+            {
+                world.Network.Refuse(packet);
+                return PacketFate.Held;
+            }
+
+            return ReferenceEquals(packet.Source.Node, packet.Target.Node)
                 ? PacketFate.Pass
                 : PacketFate.Drop("cut");
         }

@@ -231,7 +231,7 @@ public sealed class CassandraUpdateTests
             Run(
                 Quorum,
                 "regions: {dc: {nodes: 3}, far: {} }, links: [{between: [dc, far], latency: 1ms}]",
-                Adds + ", clients: {far: 1}, retry: {max: 2, attempt-timeout: 2s}",
+                Adds + ", clients: {far: 1}, transport: datagrams, retry: {max: 2, attempt-timeout: 2s}",
                 "at: 2s, for: 1s, inject: partition, groups: [[dc], [far]], direction: from",
                 "duplicates == 20"
             )
@@ -245,7 +245,7 @@ public sealed class CassandraUpdateTests
         params string[] claims
     )
     {
-        string text = TextOf(store, topology, load + ", retry: {max: 2, attempt-timeout: 300ms}", "", claims)
+        string text = TextOf(store, topology, load, "", claims)
             .MustReplace("rate: 20/s, arrival: constant", "rate: 80/s");
         string faults =
             "crash, pause, partition, one-way-slow, packet-loss, reorder, clock-skew" + moreFaults;

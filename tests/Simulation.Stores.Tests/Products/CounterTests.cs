@@ -30,7 +30,11 @@ public sealed class CounterTests
     [InlineData(Dynamo, true)]
     [InlineData("product: cosmos-db", true)]
     [InlineData("product: mongodb", false)]
-    [InlineData("kind: kv-store, protocol: primary-backup, replication: {factor: 2}", false)]
+    [InlineData("kind: kv-store, protocol: primary-backup, replication: {factor: 2}", true)]
+    [InlineData("product: patroni", true)]
+    [InlineData("product: mysql-orchestrator", true)]
+    [InlineData("product: etcd", true)]
+    [InlineData("kind: kv-store, protocol: raft", false)]
     public void A_retry_counts_again_unless_the_product_deduplicates(string store, bool repeats)
     {
         RunResult run = Run(store, Retry, Stall, "{that: lost_writes == 0}");

@@ -173,7 +173,7 @@ public sealed class KeyCallTests
     [InlineData("product: etcd", "{id: f, at: 5s, inject: move-leaders, component: db}", 9.9, 10.6)]
     [InlineData("product: etcd", "{id: f, at: 5s, inject: clock-jump, by: 500ms}", 5.9, 6.6)]
     [InlineData(Mongo, "", 59.9, 62.1)]
-    [InlineData(Mongo, "{id: f, at: 9s, inject: crash, roles: [primary]}", 59, 62.1)]
+    [InlineData(Mongo, "{id: f, at: 9s, for: 20s, inject: crash, roles: [primary]}", 59, 62.1)]
     [InlineData(
         Mongo,
         "{id: f, at: 9s, for: 30s, inject: partition, direction: to, roles: [primary]}",

@@ -152,7 +152,7 @@ public sealed class LockTests
     {
         RunResult run = Run(
             Sentinel + ", down-after-milliseconds: 5000",
-            Raft + Fencing,
+            Raft + Fencing + ", runs-on: [dc-4, dc-5, dc-6]",
             "lease: 60s, hold: 10s",
             "at: 500ms, inject: partition, roles: [primary]",
             "at: 2s, inject: crash, roles: [primary]",

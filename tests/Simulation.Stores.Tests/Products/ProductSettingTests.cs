@@ -273,6 +273,7 @@ public sealed class ProductSettingTests
                 .Concat(RegionSettingTests.Covered)
                 .Concat(CassandraUpdateTests.CheckedSettings)
                 .Concat(CassandraPeerTests.CheckedSettings)
+                .Concat(RegionalEndpointTests.CheckedSettings)
                 .Distinct()
                 .Order(StringComparer.Ordinal)
         );

@@ -54,13 +54,12 @@ public sealed class RowLockTests
     [Theory]
     [InlineData("cockroachdb")]
     [InlineData("patroni, kind: kv-store")]
-    public void A_retry_keeps_its_place_in_the_queue(string store) =>
+    public void A_client_that_retries_before_its_turn_fills_the_queue_with_copies(string store) =>
         AssertHolds(
             $"product: {store}",
             Increments + ", retry: {max: 20, attempt-timeout: 300ms, backoff: 1ms}",
             "",
-            "availability == 100%",
-            "throughput > 6/s",
+            "throughput < 6/s",
             "lost_writes == 0"
         );
 

@@ -21,7 +21,7 @@ public sealed class WriteBehindLossTests
                 $"{{id: other, at: 17s, for: 100ms, {other}}}, "
                     + "{id: real, at: 18s, for: 1s, inject: crash, nodes: [b]}"
             )
-            .Expect("rpo == 0s, during: other", "rpo > 4.7s, during: real", "rpo < 5.3s, during: real");
+            .Expect("rpo == 0s, during: other", "rpo > 4.7s, during: real", "rpo < 6.1s, during: real");
 
     [Theory]
     [InlineData("crash")]

@@ -37,6 +37,10 @@ internal sealed record ReaderRecording(
     /// </summary>
     private bool IsCluster => Database == "redis-cluster";
 
+    /// <summary>Whether the recorder's own client was used where the vendor's driver draws a server.</summary>
+    private bool StaysWithOneServer =>
+        Database == "mongodb" && !Name.Contains("-driver-", StringComparison.Ordinal);
+
     protected override string ScenarioOf(ReaderRun run)
     {
         JsonObject store = Settings.DeepClone().AsObject();
@@ -83,6 +87,7 @@ internal sealed record ReaderRecording(
                 mix: {read: 70%, write: 30%}
                 keys: {count: 3}
                 reads: {{Reads.ToJsonString()}}
+                {{(StaysWithOneServer ? "roam: 0%" : "")}}
             faults: [{{string.Join(", ", DatabaseScenario.WithFirstLeader(Database, faults))}}]
             expect: [{that: lost_writes == 0}]
             """;

@@ -59,7 +59,8 @@ internal static class ServiceScenario
     private static string BalanceOf(ServiceDesign design)
     {
         string by = design.Balance == "roundrobin" ? "round-robin" : "least-requests";
-        string check = $"{{by: {(design.Check == "http" ? "http" : "connect")}, inter: {design.InterMs}ms, fall: {design.Fall}, rise: 2}}";
+        string check =
+            $"{{by: {(design.Check == "http" ? "http" : "connect")}, inter: {design.InterMs}ms, fall: {design.Fall}, rise: 2}}";
         return $"{{by: {by}, retries: {(design.Redispatch ? 0 : 3)}{(design.Check is null ? "" : $", check: {check}")}}}";
     }
 

@@ -246,7 +246,7 @@ public sealed partial class UpgradedResultsTests : IDisposable
     [InlineData("compare results/designs/latest")]
     [InlineData("compare results/register/latest/result.json results/register/latest")]
     [InlineData("run results/register/latest/scenario.resolved.yaml --no-report")]
-    [InlineData("check results/designs/latest/runs/98a336-raft-seed-1 --model eventual")]
+    [InlineData("check results/designs/latest/runs/98a336-raft-seed-1 --model monotonic-reads")]
     public async Task Latest_works_as_a_text_file(string line)
     {
         _project.Site.Write("results/register/latest", "287239\r\n");

@@ -14,15 +14,15 @@ public sealed class CacheStepTests
 
     [Theory]
     // A read waits for the lookup, the store and possibly the fill. A write has no lookup.
-    [InlineData("crash", Timeout, Reads, 540)]
+    [InlineData("crash", Timeout + ", fail-fast: false", Reads, 540)]
     [InlineData("pause", Timeout, Reads, 540)]
-    [InlineData("crash", Timeout + ", await-fill: true", Reads, 1040)]
+    [InlineData("crash", Timeout + ", await-fill: true, fail-fast: false", Reads, 1040)]
     [InlineData("pause", Timeout + ", await-fill: true", Reads, 1040)]
     [InlineData("pause", Timeout, Writes, 40)]
     [InlineData("pause", Timeout + ", await-fill: true", Writes, 540)]
-    // A timeout that the step inherits does not apply to a refused connection, so the cache's own 50 ms does.
-    [InlineData("crash", "optional: false", Reads, 90)]
-    [InlineData("crash", "await-fill: true", Reads, 140)]
+    // A refused connection fails at once.
+    [InlineData("crash", Timeout, Reads, 40)]
+    [InlineData("crash", "await-fill: true", Reads, 40)]
     public void A_request_waits_for_each_call_that_its_code_awaits(
         string fault,
         string step,
@@ -71,7 +71,8 @@ public sealed class CacheStepTests
 
     [Theory]
     [InlineData(Timeout, "pause", Reads, true)]
-    [InlineData(Timeout, "crash", Writes, true)]
+    [InlineData(Timeout, "pause", Writes, true)]
+    [InlineData(Timeout, "crash", Writes, false)]
     [InlineData(Timeout + ", await-fill: false", "pause", Reads, false)]
     [InlineData(Timeout + ", await-fill: true", "pause", Reads, false)]
     [InlineData("policy: {timeout: 15s}", "pause", Writes, false)]

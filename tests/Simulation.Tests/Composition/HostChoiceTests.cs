@@ -20,12 +20,17 @@ public sealed class HostChoiceTests
             cell => TestScenario.AssertHeld(TestScenario.RunWithNamedModels(cell))
         );
 
-    // One of three replicas is dead, so 1/3 of single attempts fail, and 1/9 of two. A driver loses only its first few.
+    // One of three replicas is dead, so 1/3 of single attempts fail, and 1/9 of two.
     [Theory]
     [InlineData("kind: service", "off", 61, 72)]
     [InlineData("kind: service", "{max: 1, attempt-timeout: 50ms}", 85, 93)]
-    [InlineData("kind: kv-store, protocol: quorum", "off", 98, 100)]
-    public void Only_a_database_driver_avoids_a_dead_replica(string kind, string retry, int low, int high) =>
+    [InlineData("kind: kv-store, protocol: quorum", "off", 61, 72)]
+    public void A_roaming_client_that_fails_fast_avoids_no_dead_replica(
+        string kind,
+        string retry,
+        int low,
+        int high
+    ) =>
         Expect(
             $$"""
             components: {it: { {{kind}}, runs-on: [n1, n2, n3]} }

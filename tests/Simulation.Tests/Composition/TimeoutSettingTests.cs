@@ -27,7 +27,7 @@ public sealed class TimeoutSettingTests
     [Theory]
     [InlineData(Lookup, "", "pause", "max(latency) > 3s", "it.errors == 0")]
     [InlineData(Lookup, ", timeout: 50ms", "pause", "max(latency) < 100ms", "it.errors > 10")]
-    [InlineData(Lookup, "", "crash", "max(latency) > 3s", "it.errors > 10")]
+    [InlineData(Lookup, "", "crash", "max(latency) < 100ms", "it.errors > 10")]
     [InlineData(Step, "", "pause", "max(latency) < 100ms", "it.errors > 10")]
     [InlineData(Step, ", pattern: read-through", "crash", "max(latency) < 100ms", "it.errors > 10")]
     public void Only_a_lookup_step_waits_its_timeout_for_the_cache(

@@ -178,14 +178,14 @@ public sealed class LossKindTests
     public void The_terminal_names_the_kind_of_loss(string name, string pattern) =>
         Assert.Matches(pattern, Simlab(Case(name), "run", "-", "--no-report").Output);
 
-    // 397 requests succeed, and the database acknowledges 278.
+    // The database acknowledges 125 writes fewer than succeed.
     [SlowFact]
     public void The_terminal_counts_the_missed_writes()
     {
         string text = Case("dropped-async-write").MustReplace("is not at-", "is at-");
 
         Assert.Matches(
-            @"FAIL +history\(users\) is at-least-once[\s\S]+ 119 writes",
+            @"FAIL +history\(users\) is at-least-once[\s\S]+ 125 writes",
             Simlab(text, "run", "-", "--no-report").Output
         );
     }

@@ -79,17 +79,13 @@ public sealed class SafeDefaultsTests : IDisposable
         int exit
     )
     {
-        (int imported, string output) = await _site.RunAsync([
-            "import",
-            .. files.Split(' '),
-            "--name",
-            "shop",
-        ]);
+        string name = $"shop{exit}";
+        (int imported, string output) = await _site.RunAsync(["import", .. files.Split(' '), "--name", name]);
         Assert.True(imported == 0, output);
 
         Assert.Equal(
             exit,
-            (await _site.RunAsync("survey", "shop.yaml", "--fault", fault, "--fail-on", rule)).Exit
+            (await _site.RunAsync("survey", name + ".yaml", "--fault", fault, "--fail-on", rule)).Exit
         );
     }
 
@@ -167,11 +163,11 @@ public sealed class SafeDefaultsTests : IDisposable
         File.AppendAllText(_site.PathOf(Stored + "scenario.resolved.yaml"), "extensions: [My.dll]\n");
 
         (_, string refusal) = await _site.RunAsync("replay", Stored);
-        bool hasRunUnasked = _site.HasRunUserCode;
+        bool hasRunUnasked = File.Exists(_site.PathOf(Stored + "ran"));
         await _site.RunAsync("replay", Stored, "--code", Stored);
 
         Assert.Contains("--code", refusal, StringComparison.Ordinal);
-        Assert.Equal((false, true), (hasRunUnasked, _site.HasRunUserCode));
+        Assert.Equal((false, true), (hasRunUnasked, File.Exists(_site.PathOf(Stored + "ran"))));
     }
 
     [Fact]

@@ -1,4 +1,4 @@
-# The partition drops the delete, so the cache keeps the value 1 after the database has 2.
+# The lookup loses the connection and the delete cannot open another, so the cache keeps the value 1 after the database has 2.
 scenario: v1
 name: failed-invalidation
 duration: 8s
@@ -15,6 +15,7 @@ script: |
     if (id === 1) await cache.put("price", 1);
     if (id === 3) {
       await db.put("price", 2);
+      try { await cache.get("stock", {timeout: 50}); } catch {}
       try { await cache.delete("price", {timeout: 50}); } catch {}
     }
     if (id === 6) check("fresh", await cache.get("price") !== 1);

@@ -1,8 +1,6 @@
 # https://github.com/redis/redis/issues/11767
-# Does a near cache stay stale after it misses an invalidation? Yes, beyond the reconnection. The write of k20 times
-# out during the cut and never takes effect, so it makes no read stale.
-# screen: the near cache on \S+ served k\d+ \S+ after a write
-# not: served k20
+# Does a near cache stay stale after it misses an invalidation? Yes, beyond the reconnection.
+# screen: a copy in front of db was out of date
 scenario: v1
 name: lost-invalidation
 duration: 27s

@@ -34,13 +34,15 @@ internal sealed record BalancerOptions : IValidatedOptions
     public OutlierOptions? Outliers { get; init; }
 
     [Option(
-        "Health checks, which each caller runs. Unhealthy replicas get no requests, and a call fails at once if all are unhealthy."
+        "Health checks, which each caller runs. Unhealthy replicas get no requests, and a call fails at once "
+            + "if all are unhealthy."
     )]
     [Decision]
     public CheckOptions? Check { get; init; }
 
     [Option(
-        "How often a refused connection is tried again at the same replica, 1 s apart and within the call's timeout, like HAProxy's 'retries'.",
+        "How often a refused connection is tried again at the same replica, 1 s apart and within the call's "
+            + "timeout, like HAProxy's 'retries'.",
         Min = "0",
         Max = "1000"
     )]

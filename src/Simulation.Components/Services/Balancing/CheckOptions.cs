@@ -11,7 +11,8 @@ namespace Simulation.Components.Services.Balancing;
 internal sealed record CheckOptions
 {
     [Option(
-        "What a check does. 'http' sends a request, like HAProxy's 'option httpchk', which waits for a worker of a replica with 'while-waiting: held'. 'connect' only opens a connection, as HAProxy does by default."
+        "What a check does. 'http' sends a request, like HAProxy's 'option httpchk', which waits for a worker "
+            + "of a replica with 'while-waiting: held'. 'connect' only opens a connection, as HAProxy does by default."
     )]
     public CheckMethod By { get; init; }
 

@@ -38,7 +38,8 @@ internal sealed class OutlierDetector(
 
     /// <summary>Whether the load balancer currently avoids a replica.</summary>
     public bool IsEjected(int index) =>
-        clock.Monotonic >= _hosts[index].AvoidedFrom && clock.Monotonic < _hosts[index].EjectedUntil + _hosts[index].Delay;
+        clock.Monotonic >= _hosts[index].AvoidedFrom
+        && clock.Monotonic < _hosts[index].EjectedUntil + _hosts[index].Delay;
 
     /// <summary>Forgets the replicas that service discovery no longer lists.</summary>
     public void SetDiscovered(bool[] isDiscovered)

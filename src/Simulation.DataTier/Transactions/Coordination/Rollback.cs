@@ -58,6 +58,9 @@ internal sealed class Rollback(
         context.Send(
             source,
             new TransactionReply(request.Operation, request.FirstStep, status, [], null, reason)
+            {
+                Run = request.Run,
+            }
         );
     }
 

@@ -230,6 +230,13 @@ internal sealed class Session(TransactionStart start, int client)
             || (level.Check == ReadCheck.AllReads && _participants.Exists(other => other.HasWrites))
         );
 
+    /// <summary>
+    /// Returns whether only the Paxos Commit votes can decide the transaction. The coordinator must not abort
+    /// it, because all shards may have voted to commit.
+    /// </summary>
+    public bool IsDecidedByVotes(DatabaseOptions options) =>
+        options.UsesPaxosCommit && Phase == SessionPhase.Preparing;
+
     /// <summary>Records a new client request and clears the cached reply.</summary>
     public void SetRequest(TransactionRequest request)
     {
@@ -265,6 +272,7 @@ internal sealed class Session(TransactionStart start, int client)
         )
         {
             LastSource = LastSource,
+            Run = Request.Run,
         };
     }
 

@@ -243,7 +243,7 @@ internal sealed class Participant(ShardContext self, StepScheduler steps, PaxosC
         bool isAtomic = self.Options.Commit != CommitProtocol.BestEffort;
         if (
             transaction is { Phase: not TransactionPhase.Open }
-            || State.FindMovedCommit(id.Operation) is not { } commit
+            || State.FindMovedCommit(id) is not { } commit
             || (!isAtomic && commit.Id == id)
         )
         {

@@ -119,7 +119,11 @@ internal sealed record Decision(
 );
 
 /// <summary>The commits by operation that a shard knew when it gave up keys in an epoch.</summary>
-internal sealed record MovedCommits(int Shard, long Epoch, IReadOnlyDictionary<int, Decision> ByOperation);
+internal sealed record MovedCommits(
+    int Shard,
+    long Epoch,
+    IReadOnlyDictionary<(int Operation, int Run), Decision> BySubmission
+);
 
 /// <summary>An immutable snapshot of a shard's replicated state.</summary>
 /// <param name="Keys">All keys with their versions, in order.</param>

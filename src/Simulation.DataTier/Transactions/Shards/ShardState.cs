@@ -24,7 +24,7 @@ internal sealed class ShardState : IChangeSource
     private const int DecisionsMax = 20_000;
 
     private readonly Dictionary<TransactionId, Decision> _decisions = [];
-    private readonly Dictionary<int, Decision> _commitsByOperation = [];
+    private readonly Dictionary<(int Operation, int Run), Decision> _commitsBySubmission = [];
     private readonly Queue<Decision> _decisionOrder = new();
     private readonly List<PreparedTransaction> _preparedTransactions = [];
 
@@ -86,7 +86,7 @@ internal sealed class ShardState : IChangeSource
     /// undecided.
     /// </summary>
     public Decision? DecisionOn(TransactionId id) =>
-        _commitsByOperation.TryGetValue(id.Operation, out Decision? commit)
+        _commitsBySubmission.TryGetValue(id.Submission, out Decision? commit)
             ? commit
             : _decisions.GetValueOrDefault(id);
 
@@ -109,7 +109,7 @@ internal sealed class ShardState : IChangeSource
     public bool MayPrepare(TransactionId id) =>
         DecisionOn(id) is null
         && !_preparedTransactions.Exists(prepared =>
-            prepared.Start.Id.Operation == id.Operation && prepared.Start.Id != id
+            prepared.Start.Id.Submission == id.Submission && prepared.Start.Id != id
         );
 
     /// <summary>Applies a committed command.</summary>
@@ -198,7 +198,7 @@ internal sealed class ShardState : IChangeSource
         Fences = (state as ShardSnapshot)?.Fences ?? ShardFences.None;
         _movedCommits = (state as ShardSnapshot)?.MovedCommits ?? [];
         _decisions.Clear();
-        _commitsByOperation.Clear();
+        _commitsBySubmission.Clear();
         _decisionOrder.Clear();
         _preparedTransactions.Clear();
         if (state is not ShardSnapshot shard)
@@ -223,12 +223,12 @@ internal sealed class ShardState : IChangeSource
     }
 
     /// <summary>Returns an operation's commit on a former owner of this shard's keys, or null.</summary>
-    public Decision? FindMovedCommit(int operation)
+    public Decision? FindMovedCommit(TransactionId id)
     {
         Decision? commit = null;
         for (int index = 0; commit is null && index < _movedCommits.Count; index++)
         {
-            commit = _movedCommits[index].ByOperation.GetValueOrDefault(operation);
+            commit = _movedCommits[index].BySubmission.GetValueOrDefault(id.Submission);
         }
 
         return commit;
@@ -250,7 +250,7 @@ internal sealed class ShardState : IChangeSource
             Sessions =
                 step.Action == MoveAction.Fence
                     ? _movedCommits
-                        .Append(new(self, step.Epoch, _commitsByOperation.ToDictionary()))
+                        .Append(new(self, step.Epoch, _commitsBySubmission.ToDictionary()))
                         .ToArray()
                     : null,
             Changes = Changes?.Tail,
@@ -287,7 +287,7 @@ internal sealed class ShardState : IChangeSource
         _decisions.Add(decision.Id, decision);
         if (decision.IsCommit)
         {
-            _commitsByOperation.Add(decision.Id.Operation, decision);
+            _commitsBySubmission.Add(decision.Id.Submission, decision);
         }
 
         _decisionOrder.Enqueue(decision);
@@ -297,7 +297,7 @@ internal sealed class ShardState : IChangeSource
             _decisions.Remove(oldest.Id);
             if (oldest.IsCommit)
             {
-                _commitsByOperation.Remove(oldest.Id.Operation);
+                _commitsBySubmission.Remove(oldest.Id.Submission);
             }
         }
     }

@@ -37,7 +37,7 @@ internal sealed class ShardTruth(StoreDeployment deployment, Node node)
             );
             bool isNew = !isKnown || version.Timestamp > last;
             last = isNew ? version.Timestamp : last;
-            _visibleWrites.Show(key, version.Operation, isAcceptance: isNew);
+            _visibleWrites.ShowChange(key, version.Operation, isAcceptance: isNew);
             Resharding?.RecordWrite(key);
         }
     }

@@ -18,7 +18,7 @@ internal sealed class StoreClient
     private const int SequenceBits = 40;
 
     /// <summary>The timeout of a request's first try. It doubles with each retry, up to the checkpoint's.</summary>
-    private static readonly SimDuration FirstTimeout = 1.Seconds;
+    private static readonly SimDuration FirstTimeout = 5.Seconds;
 
     private static readonly SimDuration RetryDelay = 100.Milliseconds;
 

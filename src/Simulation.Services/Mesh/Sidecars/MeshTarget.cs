@@ -88,7 +88,9 @@ internal sealed class MeshTarget
             options.Outliers is { } limits
                 ? new OutlierDetector(limits, replicas.Length, _caller.Line.Clock, onEjected)
                 {
-                    MergeWindow = Options.Like is MeshProduct.Envoy or MeshProduct.Istio ? 1.Seconds : SimDuration.Zero,
+                    MergeWindow = Options.Like is MeshProduct.Envoy or MeshProduct.Istio
+                        ? 1.Seconds
+                        : SimDuration.Zero,
                     IsCircuitBreaker = Options.Breaker is not null,
                     ShareSubset = (one, other) =>
                         ReferenceEquals(SubsetOf(replicas[one]), SubsetOf(replicas[other])),

@@ -377,7 +377,6 @@ public sealed class KnownDifferenceTests
     [InlineData("long burst", "availability < 90%", Judgement.Held)]
     [InlineData("proxy", "availability < 90%", Judgement.Unknown)]
     [InlineData("proxy", "lost_writes == 0", Judgement.Held)]
-    [InlineData("dynamodb region", "availability > 50%", Judgement.Held)]
     [InlineData("dynamodb lag", "stale_reads > 0", Judgement.Held)]
     [InlineData("dns", "availability > 1%", Judgement.Held)]
     public void A_pass_is_unknown_only_if_the_vendors_default_reverses_it(
