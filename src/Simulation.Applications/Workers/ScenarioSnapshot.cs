@@ -44,6 +44,7 @@ internal sealed record ScenarioSnapshot(
                 ReadFile = null!,
                 FileRefusal = null!,
                 IsScriptTrusted = null!,
+                IsReceived = null,
                 Kinds = null!,
                 OnUserCodeLoaded = null,
             },

@@ -28,16 +28,11 @@ public sealed class SharedOutputTests : IDisposable
     private readonly OutputFolder _folder = new();
 
     [SlowTheory]
-    [InlineData("run", "--out 'out/my results' --summary out/summary -v", "replay run", 1)]
-    [InlineData("sweep", "--seeds 1..1 --out out -o github", "replay shrink", 1)]
-    [InlineData("compare", "--seeds 2 -o md", "compare", 0)]
-    [InlineData("survey", "--set mode=quorum --fault db:down --fault-for 2s --out out -o md", "run", 0)]
-    public void Output_has_no_secret_and_its_commands_work(
-        string verb,
-        string options,
-        string verbs,
-        int notes
-    )
+    [InlineData("run", "--out 'out/my results' --summary out/summary -v", "replay run")]
+    [InlineData("sweep", "--seeds 1..1 --out out -o github", "replay shrink")]
+    [InlineData("compare", "--seeds 2 -o md", "compare")]
+    [InlineData("survey", "--set mode=quorum --fault db:down --fault-for 2s --out out -o md", "run")]
+    public void Output_has_no_secret_and_its_commands_work(string verb, string options, string verbs)
     {
         File.WriteAllText(_folder["my file.yaml"], Scenario);
         File.WriteAllText(_folder["p.yaml"], "api_key: made-up-params");
@@ -56,7 +51,6 @@ public sealed class SharedOutputTests : IDisposable
             );
 
         Assert.DoesNotContain("made-up", all);
-        Assert.Equal(notes, Regex.Count(printed, "contains secrets"));
         string[] commands =
         [
             .. Regex

@@ -91,10 +91,11 @@ public sealed class SlowPeerTests
                 : ["availability == 100%", "max(it.queue) <= 41"]
         );
 
-    // Each node fails in turn, so one of them is the leader. An election takes less than the cache's timeout.
+    // Each node fails in turn, so one of them is the leader. The cache cannot know that a replica is silent until
+    // its first call times out after 4 s, and an election takes less than that.
     [SlowTheory]
     [MemberData(nameof(StoresAndFaults))]
-    public void A_caller_leaves_a_lost_replica_within_its_timeout(string store, string fault) =>
+    public void A_caller_leaves_a_lost_replica_after_its_timeout(string store, string fault) =>
         AssertHeld(
             $"db: {{{store}, runs-on: [n1, n2, n3]}}, it: {{kind: cache, of: db, runs-on: [w], store-timeout: 4s}}",
             $"rate: 20/s, lasts: 36s, timeout: 5s, mix: {{write: 100%}}, {Keys}",
@@ -108,7 +109,9 @@ public sealed class SlowPeerTests
                         .Replace("OTHERS", others, StringComparison.Ordinal)
                     + "}"
             ),
-            "availability >= 99.5%"
+            "availability == 100%, during: 7500ms..14s",
+            "availability == 100%, during: 19500ms..26s",
+            "availability == 100%, during: 31500ms..36s"
         );
 
     public static MatrixTheoryData<string, string> StoresAndFaults =>
@@ -153,6 +156,9 @@ public sealed class SlowPeerTests
             "availability > 97%"
         );
 
+    private static string ToYaml(string expectation) =>
+        $"{{that: \"{expectation.Replace(", during: ", "\", during: \"", StringComparison.Ordinal)}\"}}";
+
     private static void AssertHeld(
         string components,
         string workload,
@@ -170,7 +176,7 @@ public sealed class SlowPeerTests
                     components: { {{components}} }
                     workload: [{name: users, target: it, {{workload}} }]
                     faults: [{{faults}}]
-                    expect: [{{string.Join(", ", expectations.Select(that => $"{{that: \"{that}\"}}"))}}]
+                    expect: [{{string.Join(", ", expectations.Select(ToYaml))}}]
                     """
                 )[0]
             )

@@ -11,6 +11,8 @@ workload:
   - {name: users, target: db, rate: 30/s, timeout: 500ms, transport: tcp}
 faults:
   - {id: split, inject: partition, nodes: [n1], clients: struck, at: 1s, for: 500ms}
+  - {id: some, inject: partition, nodes: [n1, n2], mode: fixed, value: 1, at: 2s, for: 100ms}
+  - {id: half, inject: partition, nodes: [n1, n2], mode: fixed-percent, percent: 50%, at: 2500ms, for: 100ms}
   - {id: jitter, inject: latency, add: 10ms, jitter: 5ms, correlation: 50%, at: 1s, for: 1s}
   - {id: loss, inject: packet-loss, loss: 20%, at: 1s, for: 300ms, every: 1s, until: 3s}
   - {id: storm, inject: retry-storm, workload: users, retries: 3, attempt-timeout: 5ms, at: 1s, for: 1s}
