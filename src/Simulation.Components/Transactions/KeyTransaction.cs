@@ -8,8 +8,7 @@ namespace Simulation.Components.Transactions;
 
 /// <summary>
 /// Runs one key-value operation as a transaction. A read, a plain write or an increment is a single statement. Any
-/// other update locks
-/// and reads its row, like <c>SELECT ... FOR UPDATE</c>, and then writes the effect. The owner sends
+/// other update locks and reads its row, like <c>SELECT ... FOR UPDATE</c>, and then writes the effect. The owner sends
 /// <see cref="Steps"/> and passes their results to <see cref="Advance"/>, until that returns the reply.
 /// </summary>
 internal sealed class KeyTransaction

@@ -39,7 +39,8 @@ internal enum TransactionFunction
 internal readonly record struct TransactionStep(TransactionFunction Function, string Key, Value Argument)
 {
     /// <summary>The size in a message, in bytes.</summary>
-    public long SizeBytes => Payload.Number + Payload.Of(Key, Argument);
+    public long SizeBytes =>
+        Payload.Number + Payload.Of(Key, Argument) + Payload.Beyond(Increment?.Argument ?? Value.Nil);
 
     /// <summary>
     /// The value that the conditional write behind a locking read expects, or null for any. Some products lock no row

@@ -257,9 +257,12 @@ internal sealed class Session(TransactionStart start, int client)
             status == TransactionStatus.Done
                 ? Results.GetRange(Request.FirstStep, Request.Steps.Count)
                 : null;
-        if (results is [.., { IsNumber: true } last] && Request.Steps[^1].ReadsNumberOnly)
+        for (int step = 0; step < results?.Count; step++)
         {
-            results[^1] = Value.Of(last.AsNumber);
+            if (results[step].IsNumber && Request.Steps[step].ReadsNumberOnly)
+            {
+                results[step] = Value.Of(results[step].AsNumber);
+            }
         }
 
         return Reply = new TransactionReply(
