@@ -94,7 +94,7 @@ internal sealed record TransactionRequest(
     /// <inheritdoc cref="ITryRequest.TryId"/>
     internal int TryId { get; init; }
 
-    /// <summary>A number that tells this run of the transaction from the client's earlier ones.</summary>
+    /// <summary>A number that distinguishes this run of the transaction from the client's earlier ones.</summary>
     internal int Run { get; init; }
 
     /// <summary>Whether the client has sent these steps before, and has closed that try without a reply.</summary>

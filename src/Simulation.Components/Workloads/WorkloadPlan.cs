@@ -246,7 +246,7 @@ internal sealed record RetryPlan
         init => WrittenAttemptTimeout = value;
     }
 
-    /// <summary>The time after which an attempt without a timeout of its own is sent again.</summary>
+    /// <summary>The time after which an attempt is sent again if it has no explicit timeout.</summary>
     internal SimDuration DefaultAttemptTimeout { get; init; } = RetryOptions.ShortestDefaultWait;
 
     /// <summary>The <see cref="AttemptTimeout"/> that was set, or null.</summary>

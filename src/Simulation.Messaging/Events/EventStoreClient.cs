@@ -42,7 +42,7 @@ internal sealed class EventStoreClient(
 
         if (reply is EventReply.NotLeading elsewhere)
         {
-            FollowRedirect(call, source, elsewhere.Leader, hint: null, "nobody leads");
+            FollowRedirect(call, source, elsewhere.Leader, hint: null, "no primary is known");
         }
         else
         {
