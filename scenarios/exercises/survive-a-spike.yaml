@@ -21,6 +21,8 @@ workload:
     rate: 60/s
     mix: {read: 100%}
     timeout: 1s
+    # Without retransmission, only a retry repairs a lost packet.
+    transport: datagrams
     retry: {max: 3, attempt-timeout: 250ms, backoff: 10ms}
 faults:
   - {id: loss, at: 4s, for: 12s, inject: packet-loss, loss: 3%}
