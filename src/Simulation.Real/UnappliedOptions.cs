@@ -222,7 +222,7 @@ internal static class UnappliedOptions
     )
     {
         HashSet<string> skipped = [.. applied.Select(path => prefix + path)];
-        SourceSpan? product = ((map as YamlMap)?["product"] ?? (map as YamlMap)?["failover"])?.Span;
+        SourceSpan? product = (map as YamlMap)?["product"]?.Span;
         IEnumerable<string> Visit(YamlNode? node, string parent) =>
             from entry in (node as YamlMap)?.Entries ?? []
             let path = parent + entry.Key.Text

@@ -20,7 +20,7 @@ internal static class StoreFacts
     );
 
     /// <summary>Returns the group's size and how it replicates.</summary>
-    /// <param name="product">The component's product or failover preset, or null.</param>
+    /// <param name="product">The component's product, or null.</param>
     /// <param name="protocolKey">The component's key for the protocol.</param>
     /// <param name="hasTransactions">Whether single reads run as transactions, which have no read level.</param>
     public static IEnumerable<SetupFact> Of(

@@ -10,7 +10,6 @@ using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
 using Simulation.Stores.Causal;
-using Simulation.Stores.Failover;
 using Simulation.Stores.PrimaryBackup;
 using Simulation.Stores.Products;
 
@@ -20,7 +19,7 @@ namespace Simulation.Stores;
 /// <param name="Protocol">The protocol that runs. It is Raft if the options select no known protocol.</param>
 /// <param name="SelectedBy">The key that selects the protocol, or null if no key does.</param>
 /// <param name="Written">The options as the user gave them.</param>
-/// <param name="Settings">The options with all presets and shorthands expanded.</param>
+/// <param name="Settings">The options with all shorthands expanded.</param>
 internal sealed record StorePlan(
     StoreProtocol Protocol,
     string? SelectedBy,
@@ -28,8 +27,8 @@ internal sealed record StorePlan(
     KvStoreOptions Settings
 )
 {
-    /// <summary>Whether a product or a failover preset selects the protocol.</summary>
-    public bool IsSelectedByProduct => SelectedBy is "product" or "failover";
+    /// <summary>Whether a product selects the protocol.</summary>
+    public bool IsSelectedByProduct => SelectedBy == "product";
 
     /// <inheritdoc cref="StoreDeployment.Changes"/>
     public ChangeRetention Changes { get; init; }
@@ -47,9 +46,9 @@ internal sealed record StorePlan(
 
     /// <summary>Returns which replicas can serve a scan, given the component's product.</summary>
     public ScanSupport ScansOf(ChosenProduct? product) =>
-        !Abilities.HasFlag(StoreAbilities.Queries) || product?.Model?.Features is { HasKeyRanges: false }
+        !Abilities.HasFlag(StoreAbilities.Queries) || product?.Model.Features is { HasKeyRanges: false }
             ? ScanSupport.None
-        : Protocol.Name == PrimaryBackupStore.Name || product?.Model?.KeyRules is { SpreadsWeakReads: true }
+        : Protocol.Name == PrimaryBackupStore.Name || product?.Model.KeyRules is { SpreadsWeakReads: true }
             ? ScanSupport.AnyReplica
         : ScanSupport.Leader;
 
@@ -61,35 +60,28 @@ internal sealed record StorePlan(
             .Concat(Protocol.AbsentNamesOf(Settings));
 
     /// <summary>Returns the plan, even for invalid options. <see cref="Validate"/> returns their errors.</summary>
-    /// <remarks>Options must not cache their plan, because <c>with</c> would copy it.</remarks>
     public static StorePlan Resolve(KvStoreOptions options)
     {
-        FailoverPreset? preset = FailoverPreset.Pending(options.Failover, options.Product);
-        (string? key, string? name) = Select(options, preset);
+        (string? key, string? name) = Select(options);
         string? product = options.Product?.Name;
         KvStoreOptions settings = options with
         {
             Protocol = name,
             PrimaryBackup = options.Replication.ApplyTo(
-                preset?.ApplyTo(options.PrimaryBackup, options.Replication)
-                    ?? options.PrimaryBackup with
-                    {
-                        Preset = product ?? options.PrimaryBackup.Preset,
-                        Model = options.Product?.Model ?? options.PrimaryBackup.Model,
-                        Rules = options.Product?.ProtocolRules as ServerRules ?? options.PrimaryBackup.Rules,
-                    }
-            ),
-            Raft = preset?.ApplyTo(options.Raft)
-                ?? options.Raft with
+                options.PrimaryBackup with
                 {
-                    DiskDependence =
-                        options.Product?.ProtocolRules as DiskDependence ?? options.Raft.DiskDependence,
-                    Preset = product ?? options.Raft.Preset,
-                    AnnouncesCommits =
-                        options.Product?.Model?.Order is not null || options.Raft.AnnouncesCommits,
-                    HasReplayDelay = options.Product?.Model?.Order?.HasReplayDelay
-                        ?? options.Raft.HasReplayDelay,
-                },
+                    ProductName = product ?? options.PrimaryBackup.ProductName,
+                    Model = options.Product?.Model ?? options.PrimaryBackup.Model,
+                    Rules = options.Product?.ProtocolRules as ServerRules ?? options.PrimaryBackup.Rules,
+                }
+            ),
+            Raft = options.Raft with
+            {
+                Rules = options.Product?.ProtocolRules as RaftRules ?? options.Raft.Rules,
+                ProductName = product ?? options.Raft.ProductName,
+                AnnouncesCommits = options.Product?.Model.Order is not null || options.Raft.AnnouncesCommits,
+                HasReplayDelay = options.Product?.Model.Order?.HasReplayDelay ?? options.Raft.HasReplayDelay,
+            },
             BoundedStaleness = options.Staleness is { } limit
                 ? options.BoundedStaleness with
                 {
@@ -148,7 +140,7 @@ internal sealed record StorePlan(
     public IEnumerable<(string Key, string Message)> Validate()
     {
         (string? protocol, string? level) = (Written.Protocol, Written.Consistency);
-        if (SelectedBy is null && Written.Failover is null)
+        if (SelectedBy is null)
         {
             yield return ("consistency", "a kv-store requires 'consistency', 'protocol' or both");
         }
@@ -177,24 +169,13 @@ internal sealed record StorePlan(
     {
         (string? protocol, string? level) = (Written.Protocol, Written.Consistency);
         foreach (
-            (string, string) problem in FailoverPreset.Validate(
-                Written.Failover,
-                Written.Product,
-                protocol ?? DefaultProtocolOf(level),
-                protocol is null ? level : null,
-                Written.Replication,
-                Written.PrimaryBackup,
-                Written.Raft
-            )
+            (string, string) problem in ProductConflicts.In(Written, protocol ?? DefaultProtocolOf(level))
         )
         {
             yield return problem;
         }
 
-        if (
-            Written.Replication.FindConflict(protocol, level, Written.Product?.Name ?? Written.Failover) is
-            { } conflict
-        )
+        if (Written.Replication.FindConflict(protocol, level, Written.Product?.Name) is { } conflict)
         {
             yield return ("replication", conflict);
         }
@@ -238,11 +219,10 @@ internal sealed record StorePlan(
     }
 
     /// <summary>Returns the key with the highest precedence, and the protocol that it selects.</summary>
-    private static (string? Key, string? Protocol) Select(KvStoreOptions options, FailoverPreset? preset) =>
+    private static (string? Key, string? Protocol) Select(KvStoreOptions options) =>
         options switch
         {
-            { Product: { } product } => (product.Key, product.Protocol),
-            _ when preset is not null => ("failover", preset.ProtocolFor(options.Replication)),
+            { Product: { } product } => ("product", product.Protocol),
             { Replication.UsesLogShipping: true } => ("replication.mode", PrimaryBackupStore.Name),
             { Conflict: ConflictRule.Merge } => ("conflict", "crdt"),
             { Protocol: { } protocol } => ("protocol", protocol),

@@ -45,7 +45,7 @@ public sealed class LinkProxyTests : IDisposable
     }
 
     /// <summary>
-    /// The delays were measured on a network that dropped all packets. See <see cref="TcpRetransmission"/>.
+    /// The delays were measured on a network that dropped all packets. See TCP's schedule.
     /// </summary>
     [SlowTheory]
     [InlineData(false, 300, 390)]

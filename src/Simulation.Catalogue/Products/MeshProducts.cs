@@ -232,9 +232,6 @@ internal static class MeshProducts
             Gaps =
             [
                 ReportedByComponent(
-                    "With retries but no 'retry_on', every server error is retried. Envoy would retry nothing."
-                ),
-                ReportedByComponent(
                     "Outlier detection counts only consecutive failures. Envoy also ejects by success rate by "
                         + "default."
                 ),
@@ -315,9 +312,6 @@ internal static class MeshProducts
                 Approximation(
                     "Retries have no backoff. 'budget' is the retry budget of a ServiceProfile, which Linkerd "
                         + "does not combine with retry annotations or circuit breaking."
-                ),
-                ReportedByComponent(
-                    "With retries but no conditions, every server error is retried. Linkerd would retry nothing."
                 ),
                 Approximation(
                     "A replica on probation takes calls until one of them ends, not a single probe, and penalties"

@@ -29,7 +29,6 @@ internal sealed class ListCommand : Command
         "components",
         "products",
         "protocols",
-        "failovers",
         "workloads",
         "events",
         "faults",

@@ -9,7 +9,6 @@ using Simulation.Language.Products;
 using Simulation.Measurement.Measuring;
 using Simulation.Reports.Charts;
 using Simulation.Reports.Exporters;
-using Simulation.Stores.Failover;
 
 namespace Simulation.Cli.Lab;
 
@@ -38,12 +37,6 @@ internal sealed class Catalogues(KindCatalog kinds)
                 protocol.Name,
                 protocol.Summary,
                 "  emits: " + string.Join(", ", protocol.Happenings)
-            )),
-            .. FailoverPreset.All.Select(preset => new CatalogueEntry(
-                "failovers",
-                preset.Name,
-                preset.Summary,
-                FormatDetail(preset)
             )),
             .. kinds.Workloads.Select(kind => new CatalogueEntry(
                 "workloads",
@@ -140,13 +133,6 @@ internal sealed class Catalogues(KindCatalog kinds)
                     .Components.Where(component => component.Events.Contains(eventName))
                     .Select(component => component.Name)
             );
-
-    private static string FormatDetail(FailoverPreset preset) =>
-        $"  in a scenario: {{kind: kv-store, failover: {preset.Name}}}\n"
-        + $"  override its settings under the '{preset.Protocol}' key of the same component\n"
-        + (preset.Settings is { } settings ? $"  product settings: {settings}\n" : "")
-        + $"  source: {preset.Source}\n"
-        + $"  measured: {preset.Measured ?? "no; calibrated to the source's times, not validated"}\n";
 
     private string FormatDetail(WorkloadKind kind)
     {

@@ -4,11 +4,10 @@ using Simulation.Experiments.Reference;
 using Simulation.Kernel.Metrics;
 using Simulation.Language.Products;
 using Simulation.Reports.Files;
-using Simulation.Stores.Failover;
 
 namespace Simulation.Cli.Reference;
 
-/// <summary>The reference page for components, protocols and failover presets.</summary>
+/// <summary>The reference page for components and protocols.</summary>
 internal static class ComponentsPage
 {
     public static ReferencePage Create(KindCatalog kinds)
@@ -43,31 +42,13 @@ internal static class ComponentsPage
         }
 
         text.Append("## Replication protocols\n\nThe values of a key-value store's `protocol:` key.\n\n")
-            .Append(table)
-            .Append(FailoverSection());
+            .Append(table);
         return new ReferencePage(
             "components.md",
             "Components",
             "Every `kind:` of component that can appear under `components:`, with its options.",
             text.ToString()
         );
-    }
-
-    private static string FailoverSection()
-    {
-        MarkdownTable table = new("failover", "description", "product settings", "measured");
-        foreach (FailoverPreset preset in FailoverPreset.All)
-        {
-            table.Row(
-                MarkdownTable.Code(preset.Name),
-                preset.Summary,
-                preset.Settings ?? "",
-                preset.Measured ?? "no; calibrated to the source's times, not validated"
-            );
-        }
-
-        return $"\n## Failovers\n\nThe values of a key-value store's `failover:` key. New scenarios use "
-            + $"[`product:`](products.md).\n\n{table}";
     }
 
     private static string QueryTermsOf(ComponentKind component)

@@ -120,12 +120,7 @@ internal static class ModelText
         string.Join(", ", model.Kinds.Select((kind, index) => index == 0 ? $"{kind} (default)" : kind));
 
     public static string Reason(RefusedSetting setting) =>
-        setting.Reason
-        + (
-            setting.Default is null || setting.ValueWithGap is not null
-                ? "."
-                : $". Only {setting.Default} is accepted."
-        );
+        setting.Reason + (setting.Default is null ? "." : $". Only {setting.Default} is accepted.");
 
     private static IEnumerable<(string Name, string Text)> SettingsOf(ProductModel model) =>
         model

@@ -210,11 +210,6 @@ internal sealed class ReplicaSelector(
             return target;
         }
 
-        if (target is not null)
-        {
-            CircumstanceLog.RecordIfBehind(callContext.Address, source, target);
-        }
-
         // Followers name a dead leader until they elect another. The call waits for that instead of timing out.
         return target is not null && callContext.Hosts.IsUnreachable(target, isAwaited: true) ? null : target;
     }

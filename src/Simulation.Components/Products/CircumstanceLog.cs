@@ -25,26 +25,17 @@ internal enum Circumstance
     /// <summary>A standby or follower served a read.</summary>
     StandbyRead,
 
-    /// <summary>A replica restarted as a standby.</summary>
-    StandbyRestarted,
+    /// <summary>A standby restarted while it could not reach a majority of the arbiter.</summary>
+    StandbyRestartedWithoutArbiter,
 
     /// <summary>A standby served a read that had neither a session nor a bound on its staleness.</summary>
     WeakStandbyRead,
-
-    /// <summary>A standby served such reads both before and after its group changed the primary.</summary>
-    ReadAcrossFailover,
 
     /// <summary>A cut-off node of a cluster refused a request, although another replica led its shard.</summary>
     RefusedAfterReplacement,
 
     /// <summary>A log's leader was cut off and replaced. The time is that of its last write without acks=all.</summary>
     CutOffLeaderReplaced,
-
-    /// <summary>A replica replaced a failed primary before it had applied all that it had received.</summary>
-    PromotedWithBacklog,
-
-    /// <summary>A replica that had restarted began to serve with an empty buffer pool.</summary>
-    RestartedCold,
 
     /// <summary>Shards were evened out although their sizes were within the balancer's threshold.</summary>
     BelowBalanceThreshold,
@@ -72,9 +63,6 @@ internal enum Circumstance
 
     /// <summary>A primary could not reach a running standby, although another standby reached both.</summary>
     StandbyBehindStandby,
-
-    /// <summary>A primary reached a running standby again after the network had separated them.</summary>
-    StandbyReconnected,
 
     /// <summary>A primary had a record for 10 s that a majority still lacked.</summary>
     MajorityBehind,
@@ -108,9 +96,6 @@ internal enum Circumstance
 
     /// <summary>A replica acknowledged a write although its periodic sync was overdue by half a period.</summary>
     SyncOverdue,
-
-    /// <summary>A link between two nodes came back after one of them had failed requests without it.</summary>
-    PartitionHealedDuringOutage,
 }
 
 /// <summary>Records when each component first and last met a circumstance. Only gaps read it.</summary>

@@ -1,3 +1,5 @@
+using Simulation.Kernel.Time;
+
 namespace Simulation.Components.Products;
 
 /// <summary>The order in which a product syncs, ships, acknowledges and applies a write.</summary>
@@ -7,6 +9,9 @@ namespace Simulation.Components.Products;
 /// </remarks>
 internal sealed record CommitOrder
 {
+    /// <summary>The order of a generic synchronous standby, which has applied what it acknowledges.</summary>
+    public static CommitOrder Synchronous { get; } = new() { AppliesAfterSync = true };
+
     /// <summary>Whether the primary ships only the records that it has synced.</summary>
     public bool ShipsAfterSync { get; init; }
 
@@ -26,6 +31,9 @@ internal sealed record CommitOrder
 
     /// <summary>Whether a standby that serves reads applies some batches a moment late.</summary>
     public bool HasReplayDelay { get; init; }
+
+    /// <summary>The time in which a standby that serves reads applies each batch, or null if it takes none.</summary>
+    public (SimDuration Min, SimDuration Max)? ApplyTime { get; init; }
 
     /// <summary>
     /// Whether a write that asks for a number of replicas, and not for a majority, also waits for their replay delay.

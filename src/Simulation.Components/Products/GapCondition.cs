@@ -98,9 +98,6 @@ internal sealed record ComponentRun
     /// <summary>The number of nodes that the component may use.</summary>
     public required int OwnNodeCount { get; init; }
 
-    /// <summary>The applied faults that hit one of its nodes and spared another in the same region.</summary>
-    public required IEnumerable<(FaultKind Kind, string Region)> UnevenFaults { get; init; }
-
     /// <summary>Every gain and loss of leadership by its processes, in chronological order.</summary>
     public required IEnumerable<LeaderChange> LeaderChanges { get; init; }
 

@@ -60,7 +60,7 @@ internal sealed record KeyRules
     /// <summary>The level of a primary-backup read that requests none, or null to return the committed state.</summary>
     public LevelKind? DefaultReadLevel { get; init; }
 
-    /// <summary>The writes that lock their row until they commit. A failover preset has none.</summary>
+    /// <summary>The writes that lock their row until they commit.</summary>
     public KeyLocking Locking { get; init; }
 
     /// <summary>The deployed product, as messages name it. Null for a generic store.</summary>
@@ -80,7 +80,7 @@ internal sealed record KeyRules
         product is null && hasPrimary ? Generic with { RecognizesRetries = false } : Of(product);
 
     private static KeyRules OfModel(ChosenProduct? product) =>
-        product?.Model?.KeyRules switch
+        product?.Model.KeyRules switch
         {
             null => Generic,
             { NoExpiryWith: { } mode } rules when mode.Protocol == product.Protocol => rules with
@@ -88,11 +88,7 @@ internal sealed record KeyRules
                 Product = $"{product.Name} with '{mode.Setting}'",
                 Expiry = KeyExpiry.None,
             },
-            { } rules => rules with
-            {
-                Product = product.Name,
-                Locking = product.Key == "product" ? rules.Locking : KeyLocking.None,
-            },
+            { } rules => rules with { Product = product.Name },
         };
 
     /// <summary>Returns the rules of a deployed component.</summary>

@@ -1,4 +1,5 @@
 using Simulation.Components.Stores.Levels;
+using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Products;
@@ -14,6 +15,12 @@ internal sealed record ProductCpu
 
     /// <summary>The number of threads that execute operations, or null if the product uses all cores.</summary>
     public int? Threads { get; init; }
+
+    /// <summary>When the product refuses a request that waits for its CPU. By default, it never does.</summary>
+    public AdmissionLimits Limits { get; init; }
+
+    /// <summary>The number of requests that a server runs or queues at once, or null for no limit.</summary>
+    public int? Connections { get; init; }
 
     /// <summary>Whether concurrent writers of one key cost the real server more than writers of many keys.</summary>
     public bool HasRowContention { get; init; }

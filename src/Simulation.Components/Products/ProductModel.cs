@@ -19,14 +19,8 @@ internal sealed record ProductModel(string Name, string Title, string Summary)
     /// <summary>The documents and source code that the rules come from.</summary>
     public required string Source { get; init; }
 
-    /// <summary>For a preset of <c>failover:</c>, where it is compared with the real product, or null.</summary>
-    public string? Measured { get; init; }
-
     /// <summary>The only company that runs the product, or null if users run it on their own nodes.</summary>
     public CloudProvider? Provider { get; init; }
-
-    /// <summary>Whether <c>failover:</c> also accepts the name.</summary>
-    public bool IsPreset { get; init; }
 
     /// <summary>Whether the product's <c>database</c> is one group on the same nodes as its kv-store.</summary>
     public bool IsOneGroup { get; init; }
@@ -118,15 +112,10 @@ internal sealed record RefusedSetting(string Name, string Reason)
     /// <summary>The value that describes the model and is therefore accepted, or null.</summary>
     public string? Default { get; init; }
 
-    /// <summary>Another accepted value, for which a gap's condition reports the difference, or null.</summary>
-    public string? ValueWithGap { get; init; }
-
     /// <summary>Whether the accepted value stays in the resolved scenario, for a gap's condition to read.</summary>
     public bool IsKept { get; init; }
 
-    public bool Accepts(string value) =>
-        (Default is not null && ModelSetting.IsSameWord(value, Default))
-        || (ValueWithGap is not null && ModelSetting.IsSameWord(value, ValueWithGap));
+    public bool Accepts(string value) => Default is not null && ModelSetting.IsSameWord(value, Default);
 }
 
 /// <summary>The generic keys that a product expands to. The keys in the scenario take precedence.</summary>
@@ -156,14 +145,12 @@ internal sealed record ProductExpansion(string Protocol, object Options)
     public IReadOnlyList<(string Path, string Value)> Keys { get; init; } = [];
 }
 
-/// <summary>The product or failover preset that a component names.</summary>
-/// <param name="Key">The key that names it: <c>product</c> or <c>failover</c>.</param>
-/// <param name="Name">The key's value.</param>
+/// <summary>The product that a component names.</summary>
+/// <param name="Model">The product's rules.</param>
 /// <param name="Protocol">The replication protocol that it selects.</param>
-internal sealed record ChosenProduct(string Key, string Name, string Protocol)
+internal sealed record ChosenProduct(ProductModel Model, string Protocol)
 {
-    /// <summary>The product's rules, or null for a preset that has no product.</summary>
-    public ProductModel? Model { get; init; }
+    public string Name => Model.Name;
 
     /// <inheritdoc cref="ProductExpansion.HasWrittenQueue"/>
     public bool HasWrittenQueue { get; init; }
@@ -174,11 +161,11 @@ internal sealed record ChosenProduct(string Key, string Name, string Protocol)
     /// <inheritdoc cref="ProductExpansion.ProtocolRules"/>
     public object? ProtocolRules { get; init; }
 
-    /// <summary>The isolation levels and timeouts with the component's settings. A preset has none.</summary>
+    /// <summary>The isolation levels and timeouts with the component's settings.</summary>
     public TransactionRules? Transactions { get; init; }
 
     /// <summary>Returns the key and value in quotes, for messages.</summary>
-    public override string ToString() => $"'{Key}: {Name}'";
+    public override string ToString() => $"'product: {Name}'";
 }
 
 /// <summary>The options of a component kind that can run products.</summary>

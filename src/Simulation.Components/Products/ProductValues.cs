@@ -18,11 +18,6 @@ internal sealed class ProductValues(ProductModel model, Func<string, IReadOnlyLi
     /// <summary>The component's kind.</summary>
     public string Kind => Written("kind") ?? model.Kinds[0];
 
-    /// <summary>
-    /// Whether the product is named by <c>failover:</c>, which selects its rules but not its deployment.
-    /// </summary>
-    public bool IsPreset => !IsSet("product");
-
     /// <summary>Returns the value of a generic key such as <c>replication.mode</c>, or null if it is not set.</summary>
     public string? Written(string path) => textsOf(path) is [string text] ? text : null;
 

@@ -15,6 +15,9 @@ internal sealed record TransactionRules(IReadOnlyList<ProductLevel> Levels)
     /// <summary>The default of <c>lease</c>, which limits the time between two statements.</summary>
     public SimDuration IdleTimeout { get; init; } = Never;
 
+    /// <summary>When TCP keepalives end the connection of a failed machine, or zero if that is unknown.</summary>
+    public SimDuration KeepAliveTimeout { get; init; }
+
     /// <summary>How long a transaction may stay open on a shard, even if it is busy.</summary>
     public SimDuration Lifetime { get; init; } = Never;
 

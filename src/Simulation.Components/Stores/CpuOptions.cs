@@ -60,10 +60,10 @@ internal sealed record CpuOptions
 
     [Option(
         "How long a request may wait for a thread before the server refuses it, like PgBouncer's "
-            + "query_wait_timeout. Servers check this twice per period. A value above the callers' timeout models "
-            + "a server without admission control, whose goodput collapses under overload.",
+            + "query_wait_timeout. Servers check this twice per period. Without a limit, goodput collapses "
+            + "under overload.",
         Min = "1ms",
-        Default = "200ms, or half of a cache's 'timeout' if that is less; no limit with a database's 'queue.limit'"
+        Default = "no limit, or write_request_timeout for Cassandra"
     )]
     public SimDuration? MaxWait { get; init; }
 }

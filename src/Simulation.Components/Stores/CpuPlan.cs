@@ -11,9 +11,6 @@ namespace Simulation.Components.Stores;
 /// <param name="Places">The locations of the servers. An empty list means all nodes.</param>
 internal sealed record CpuPlan(CpuOptions Written, ProductCpu Product, IReadOnlyList<string> Places)
 {
-    /// <summary>The assumed limit. A request can wait this long at several servers within one second.</summary>
-    public static SimDuration DefaultMaxWait => 200.Milliseconds;
-
     public SimDuration Read { get; } = Written.Read ?? Product.Typical?.Read ?? SimDuration.Zero;
 
     public SimDuration Write { get; } = Written.Write ?? Product.Typical?.Write ?? SimDuration.Zero;
@@ -34,7 +31,7 @@ internal sealed record CpuPlan(CpuOptions Written, ProductCpu Product, IReadOnly
     {
         get => field with { MaxWait = Written.MaxWait ?? field.MaxWait };
         init;
-    } = new(DefaultMaxWait);
+    } = Product.Limits;
 
     /// <summary>Whether the component has the metrics <c>queue</c> and <c>rejected</c> for each shard.</summary>
     public bool HasShardMetrics { get; init; }
@@ -52,6 +49,14 @@ internal sealed record CpuPlan(CpuOptions Written, ProductCpu Product, IReadOnly
         int cores = node.Processor?.Cores ?? Threads ?? 1;
         return (isRead ? Read : Write).TotalSeconds / Math.Min(Threads ?? cores, cores);
     }
+
+    /// <summary>Returns the limits of a server's queue. A running request has a connection too.</summary>
+    public AdmissionLimits LimitsWith(int threads) =>
+        Limits with
+        {
+            Length = Limits.Length
+                ?? (Product.Connections is { } count ? Math.Max(0, count - threads) : null),
+        };
 
     /// <summary>Returns the CPU time of requests, for the setup of reports.</summary>
     public IEnumerable<SetupFact> Facts()

@@ -9,7 +9,7 @@ internal interface IKeyStoreOptions
     /// <summary>How the store runs operations on single keys.</summary>
     KeyRules KeyRules { get; }
 
-    /// <summary>The product or failover preset, or null for a generic store.</summary>
+    /// <summary>The product, or null for a generic store.</summary>
     ChosenProduct? Product { get; }
 
     /// <summary>Describes the setting that starts the leaders in a region, or returns null if none does.</summary>

@@ -43,6 +43,10 @@ internal sealed class ReplayDelay(ProcessRef replica)
         return new SimDuration(1 + _random.NextBelow(Max.Nanoseconds));
     }
 
+    /// <summary>Returns the time of a batch that is not late, or null if the product has no measured range.</summary>
+    public SimDuration? DrawBetween((SimDuration Min, SimDuration Max)? range) =>
+        range is var (min, max) ? min + new SimDuration(_random.NextBelow((max - min).Nanoseconds)) : null;
+
     /// <summary>Adds the assumption to the report, because the replica serves a read that depends on it.</summary>
     public void OnRead()
     {

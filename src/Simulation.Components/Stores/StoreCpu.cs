@@ -75,22 +75,9 @@ internal sealed class StoreCpu(World world, string component, CpuPlan plan)
         }
     }
 
-    /// <summary>Reports the default admission limit, once it has had an effect.</summary>
-    public void OnRefused()
-    {
-        const string Id = "cpu-admission";
+    /// <summary>Records that an admission limit has had an effect.</summary>
+    public void OnRefused() =>
         CircumstanceLog.Of(world).Add(component, Circumstance.Overloaded, world.Loop.Now);
-        if (plan is { Written.MaxWait: null, Limits.MaxWait: { } wait } && !_reportedAssumptions.Contains(Id))
-        {
-            Assume(
-                Id,
-                $"'{component}' was overloaded, and refused requests that had waited {wait} for its CPU. A real "
-                    + "server without such a limit keeps queueing, and its goodput collapses. Set 'cpu.max-wait'"
-                    + (plan.HasShardMetrics ? " or 'queue.limit'" : "")
-                    + " to your limit."
-            );
-        }
-    }
 
     /// <summary>Reports an assumption of the run, at most once for each id.</summary>
     public void Assume(string id, string reason)
@@ -144,12 +131,8 @@ internal sealed class StoreCpu(World world, string component, CpuPlan plan)
 
         // A node that joins without 'cores' is like the first server.
         int cores = node.Processor?.Cores ?? plan.Threads ?? _servers.Values.FirstOrDefault()?.Threads ?? 1;
-        _servers[node] = server = new ServerCpu(
-            world.Loop,
-            node,
-            Math.Min(plan.Threads ?? cores, cores),
-            plan.Limits
-        );
+        int threads = Math.Min(plan.Threads ?? cores, cores);
+        _servers[node] = server = new ServerCpu(world.Loop, node, threads, plan.LimitsWith(threads));
 
         // Reports name a server's CPU after most of its work.
         bool MostlyRoutes() => _routingExcessByNode.GetValueOrDefault(node) > SimDuration.Zero;

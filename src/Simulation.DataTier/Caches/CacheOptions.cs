@@ -246,7 +246,6 @@ internal sealed record CacheOptions : IValidatedOptions, IConditionalOptions, IC
             ? null
             : new(Cpu, new ProductCpu(), RunsOn)
             {
-                Limits = new(Timeout / 2 < CpuPlan.DefaultMaxWait ? Timeout / 2 : CpuPlan.DefaultMaxWait),
                 ConflictingKey = ServiceTime is null ? null : "service-time",
             };
 

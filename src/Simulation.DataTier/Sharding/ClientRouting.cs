@@ -50,13 +50,21 @@ internal sealed class ClientRouting(ShardedStore store)
         {
             Target = store.ServerOn(redirect.Target?.Node),
             Hint =
-                store.Plan.IsOneGroup || store.IsServer(client) || IsShardAware(client, redirect.Operation)
+                store.Plan.IsOneGroup
+                || IsForgotten(map)
+                || store.IsServer(client)
+                || IsShardAware(client, redirect.Operation)
                     ? redirect.Hint
                     : new RedirectHint(
                         redirect.Hint?.Cause ?? RedirectCause.NotLeader,
                         new Directory(store, map)
                     ),
         };
+
+    /// <summary>Whether the client would discard a map that has one shard, and with it the leader.</summary>
+    private bool IsForgotten(ShardMap map) =>
+        store.Plan.Routing != RoutingRule.Client
+        && Enumerable.Range(0, map.PartitionCount).All(part => map.OwnerOf(part) == map.OwnerOf(0));
 
     private sealed class Directory(ShardedStore store, ShardMap map) : IShardDirectory
     {

@@ -51,7 +51,8 @@ internal sealed record ShardQueueOptions
 internal sealed record ShardReplicationOptions : ReplicationOptions
 {
     [Option(
-        "The consistency level of each shard, as for a kv-store. Applies only without 'isolation'.",
+        "The consistency level of each shard, as for a kv-store. Applies only without 'isolation'. Also written as the "
+            + "database's own 'consistency'.",
         Default = "that of the product or protocol, or else linearizable"
     )]
     [LevelDecision(IsMain = true)]

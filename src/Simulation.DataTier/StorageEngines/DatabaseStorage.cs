@@ -1,6 +1,5 @@
 using Simulation.Components;
 using Simulation.Components.Placement;
-using Simulation.Components.Products;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Raft;
 using Simulation.Components.Waits;
@@ -253,11 +252,6 @@ internal sealed class DatabaseStorage(ComponentDeployment deployment, int shards
         }
         else
         {
-            if (replica.Incarnation > 1)
-            {
-                CircumstanceLog.Record(replica, Circumstance.RestartedCold);
-            }
-
             MechanismLog
                 .Record(replica, "cold-buffer-pool", Symptoms.Failures | Symptoms.Metrics)
                 ?.Text =

@@ -31,7 +31,7 @@ internal static class DatabaseConditions
     /// <summary>Returns the conditions for a database with valid options.</summary>
     public static IEnumerable<OptionCondition> Of(DatabaseOptions options)
     {
-        var plan = DatabasePlan.Resolve(options);
+        DatabasePlan plan = options.Plan;
         bool hasTransactions = options.Isolation is not null;
         bool hasPrimary = options.Primary is not null;
         return
@@ -94,7 +94,7 @@ internal static class DatabaseConditions
         return
         [
             new(
-                options.ProductName is not null,
+                options.Product is not null,
                 [
                     "primary-backup.promotion.decision",
                     "primary-backup.promotion.takes",

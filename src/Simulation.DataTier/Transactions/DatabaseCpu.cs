@@ -1,6 +1,5 @@
 using Simulation.Components.Stores;
 using Simulation.DataTier.Sharding;
-using Simulation.Stores.Products;
 
 namespace Simulation.DataTier.Transactions;
 
@@ -13,13 +12,13 @@ internal static class DatabaseCpu
             ? null
             : new(
                 cpu,
-                TypicalCpu.Of(options.ProductName),
+                options.ProductCpu,
                 options.Primary is { } primary ? [primary, .. options.Replicas] : options.RunsOn
             )
             {
                 Limits = options.Queue.Limit is { } length
                     ? new(MaxWait: null, length, options.Queue.WhenFull != FullQueueRule.Reject)
-                    : new(CpuPlan.DefaultMaxWait),
+                    : options.ProductCpu.Limits,
                 HasShardMetrics = true,
                 HasSingleCoordinator = options.DecisionLog == DecisionLog.CoordinatorGroup,
                 HasFreeRouters =

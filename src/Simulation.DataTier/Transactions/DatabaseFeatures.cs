@@ -25,7 +25,7 @@ internal static class DatabaseFeatures
 
     /// <summary>Returns why the changes of a database cannot be captured even with a change log, or null.</summary>
     public static string? ExplainNoCapture(DatabaseOptions options) =>
-        CheckChangeLog(options, DatabasePlan.Resolve(options))?.Reason;
+        CheckChangeLog(options, options.Plan)?.Reason;
 
     public static void NoteAssumptions(ComponentDeployment deployment, DatabaseOptions options)
     {
@@ -132,7 +132,7 @@ internal static class DatabaseFeatures
 
     private static Missing? InProduct(DatabaseOptions options, string key, string name, Feature feature)
     {
-        string? product = options.Product?.Model?.Title;
+        string? product = options.Product?.Model.Title;
         string reason =
             feature.Support == FeatureSupport.Lacking
                 ? $"{product} has no {name}"

@@ -17,7 +17,7 @@ internal static class DatabaseGuarantee
 
         // Primary-backup shards share no snapshot, and a best-effort commit is not atomic.
         bool isFractured =
-            DatabasePlan.Resolve(options).SpansPrimaries
+            options.Plan.SpansPrimaries
             && options is { Commit: CommitProtocol.BestEffort } or { Level.Reads: ReadRule.Snapshot };
         return options.Level switch
         {
@@ -32,7 +32,7 @@ internal static class DatabaseGuarantee
     /// <summary>Returns what holds under crashes and partitions too, or null if that is unknown.</summary>
     public static Assurance? Assures(DatabaseOptions options, RequestConsistency? requested)
     {
-        var plan = DatabasePlan.Resolve(options);
+        DatabasePlan plan = options.Plan;
         if (options.Planted != PlantedDatabaseBug.None || plan.Store.Assures(requested) is not { } group)
         {
             return null;

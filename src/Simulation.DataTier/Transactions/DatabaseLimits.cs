@@ -22,7 +22,7 @@ internal static class DatabaseLimits
                     DecisionLog: not DecisionLog.CoordinatorGroup
                 };
         bool needsNoLeader = options.Isolation is null
-            ? DatabasePlan.Resolve(options).Store.IsServedByAnyReplica(request)
+            ? options.Plan.Store.IsServedByAnyReplica(request)
             : request
                 is {
                     IsRead: true,
@@ -31,7 +31,7 @@ internal static class DatabaseLimits
                 };
 
         // A quota limits the whole partition, so using more of its replicas must not raise it.
-        bool hasQuota = options.Product?.Model?.PartitionLimit is not null;
+        bool hasQuota = options.Product?.Model.PartitionLimit is not null;
         return !hasQuota && (routersPay || needsNoLeader);
     }
 

@@ -9,7 +9,7 @@ internal sealed partial record DatabaseOptions
     internal static readonly SimDuration DefaultLease = 5.Seconds;
     private static readonly SimDuration DefaultLockTimeout = 2.Seconds;
 
-    /// <summary>The product's levels and timeouts, or null for a generic database or a failover preset.</summary>
+    /// <summary>The product's levels and timeouts, or null for a generic database.</summary>
     internal TransactionRules? Rules => Product?.Transactions;
 
     /// <summary>The product's mechanism for the selected level, or null if a generic one runs.</summary>

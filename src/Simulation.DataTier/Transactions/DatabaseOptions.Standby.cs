@@ -2,14 +2,13 @@ using Simulation.Components.Products;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
-using Simulation.Stores.Failover;
 using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.DataTier.Transactions;
 
 /// <content>The shorthand options for a primary with standbys, which map to the primary-backup
 /// protocol.</content>
-internal sealed partial record DatabaseOptions : IPrimaryBackupSettings, IProductOptions
+internal sealed partial record DatabaseOptions : IPrimaryBackupSettings
 {
     [Option(
         "The location of the first primary. With 'replicas', the database consists of only those standbys and a "
@@ -32,27 +31,10 @@ internal sealed partial record DatabaseOptions : IPrimaryBackupSettings, IProduc
     public PromoteOptions Promote { get; init; } = new();
 
     /// <inheritdoc/>
-    public IReadOnlyList<string> PresetKeys => ["raft", "primary-backup"];
+    public PrimaryBackupOptions EffectivePrimaryBackup() => Plan.Store.Settings.PrimaryBackup;
 
-    /// <inheritdoc/>
-    public object? StartOf(string key) => FailoverPreset.PresetDefaultsFor(Failover, key, Replication);
-
-    /// <inheritdoc/>
-    public PrimaryBackupOptions EffectivePrimaryBackup() =>
-        DatabasePlan.Resolve(this).Store.Settings.PrimaryBackup;
-
-    /// <summary>The product whose expansion these options contain, or null.</summary>
-    internal ChosenProduct? Product { get; init; }
-
-    /// <summary>The features of the product. A failover preset restricts none.</summary>
-    internal ProductFeatures Features =>
-        Product is { Key: "product", Model: { } model } ? model.Features : ProductFeatures.All;
-
-    /// <summary>The name of the product or failover preset, or null.</summary>
-    internal string? ProductName => Product?.Name ?? Failover;
-
-    /// <inheritdoc/>
-    object IProductOptions.WithProduct(ChosenProduct product) => this with { Product = product };
+    /// <summary>The features of the product.</summary>
+    internal ProductFeatures Features => Product?.Model.Features ?? ProductFeatures.All;
 
     /// <summary>The locations of the witnesses, which vote but hold no data.</summary>
     internal IEnumerable<string> Witnesses => Promote.Quorum.Except([Primary!, .. Replicas]);

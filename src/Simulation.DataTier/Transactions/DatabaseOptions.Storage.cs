@@ -18,9 +18,6 @@ internal sealed partial record DatabaseOptions : IStorageOwner, ICpuOptions, IRe
     )]
     public StorageEngineOptions? Storage { get; init; }
 
-    [Option(CpuOptions.Summary)]
-    public CpuOptions? Cpu { get; init; }
-
     CpuPlan? ICpuOptions.CpuPlan => DatabaseCpu.PlanOf(this);
 
     /// <inheritdoc/>

@@ -3,7 +3,6 @@ using Simulation.DataTier.Sharding.Partitioning;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Stores;
-using Simulation.Stores.Failover;
 using Simulation.Stores.PrimaryBackup;
 using Simulation.Stores.Raft;
 
@@ -53,7 +52,7 @@ internal sealed record DatabasePlan(
         || Store.Written.Product?.Model is { IsOneGroup: true };
 
     /// <summary>
-    /// Whether a mode or preset alone selects the shards' protocol. Released versions accept Raft's features on such
+    /// Whether a mode alone selects the shards' protocol. Released versions accept Raft's features on such
     /// shards, so a missing ability is only a warning.
     /// </summary>
     public bool HasImpliedProtocol =>
@@ -77,9 +76,10 @@ internal sealed record DatabasePlan(
                 DatabaseShape.ShardedPrimaryTransactions,
             _ => DatabaseShape.PrimaryTransactions,
         };
-        var requested = StorePlan.Resolve(ShardOptions(options));
+        var requested = ShardOptions(options).Plan;
         StorePlan store = shape switch
         {
+            DatabaseShape.ShardedKeys when options.Product is null => WithOrdinaryReads(requested),
             DatabaseShape.ShardedKeys => requested,
             DatabaseShape.RaftTransactions => StorePlan.Resolve(
                 requested.Written with
@@ -91,7 +91,7 @@ internal sealed record DatabasePlan(
             {
                 SelectedBy = "isolation",
             },
-            _ => StorePlan.Resolve(StandbyOptions(options)) with { SelectedBy = standbyKey },
+            _ => StandbyOptions(options).Plan with { SelectedBy = standbyKey },
         };
         StoreAbilities abilities = AbilitiesOf(options, shape, store);
         var changes = new ChangeRetention(
@@ -99,7 +99,7 @@ internal sealed record DatabasePlan(
             options.HasAsyncIndex && abilities.HasFlag(StoreAbilities.Queries),
             options.Features.CapturesMajorityOnly
         );
-        return new(shape, store with { Changes = changes }, requested, abilities) { };
+        return new(shape, store with { Changes = changes }, requested, abilities);
     }
 
     /// <summary>Returns whether a scenario that needs an ability loads, possibly with a warning.</summary>
@@ -110,6 +110,13 @@ internal sealed record DatabasePlan(
         Store with
         {
             Settings = Store.Settings with { RunsOn = [.. nodes.Select(node => node.Name)] },
+        };
+
+    /// <summary>An ordinary database returns the committed value without waiting for a write in flight.</summary>
+    private static StorePlan WithOrdinaryReads(StorePlan store) =>
+        store with
+        {
+            Settings = store.Settings with { Raft = store.Settings.Raft with { ReadsPassWrites = true } },
         };
 
     private static StoreAbilities AbilitiesOf(DatabaseOptions options, DatabaseShape shape, StorePlan store)
@@ -153,11 +160,10 @@ internal sealed record DatabasePlan(
             {
                 Isolation: not null,
                 Primary: null,
-                Product: { Key: "product", Protocol: RaftProtocol.ProtocolName },
+                Product: { Protocol: RaftProtocol.ProtocolName },
                 Features.Moves.SplitsInPlace: false
             } => null,
-            { Isolation: not null, ProductName: not null, Raft.Layout: null } => options.Product?.Key
-                ?? "failover",
+            { Isolation: not null, Product: not null, Raft.Layout: null } => "product",
             { Primary: not null } => "primary",
             { Replication.UsesLogShipping: true } => "replication.mode",
             { Replication.Protocol: PrimaryBackupStore.Name } => "replication.protocol",
@@ -165,37 +171,23 @@ internal sealed record DatabasePlan(
         };
 
     private static KvStoreOptions ShardOptions(DatabaseOptions options) =>
-        new()
+        new(options)
         {
             Protocol = options.Replication.Protocol,
             Consistency = options.Replication.Consistency,
-            Failover = options.Failover,
-            Product = options.Product,
             Replication = options.Replication,
             Placement = options.Placement,
-            Raft = options.Raft,
-            PrimaryBackup = options.PrimaryBackup,
-            Quorum = options.Quorum,
-            MultiLeader = options.MultiLeader,
-            BoundedStaleness = options.BoundedStaleness,
-            Causal = options.Causal,
-            Chain = options.Chain,
-            Crdt = options.Crdt,
-            Staleness = options.Staleness,
         };
 
-    /// <summary>Returns the options of a primary with standbys. <c>promote</c> overrides the preset.</summary>
+    /// <summary>Returns the options of a primary with standbys. <c>promote</c> overrides the product.</summary>
     private static KvStoreOptions StandbyOptions(DatabaseOptions options)
     {
-        PrimaryBackupOptions settings = FailoverPreset
-            .Pending(options.Failover, options.Product)
-            ?.ApplyTo(options.PrimaryBackup, options.Replication)
-            ?? options.PrimaryBackup with
-            {
-                Preset = options.Product?.Name,
-                Model = options.Product?.Model,
-                Rules = options.Product?.ProtocolRules as ServerRules ?? ServerRules.None,
-            };
+        PrimaryBackupOptions settings = options.PrimaryBackup with
+        {
+            ProductName = options.Product?.Name,
+            Model = options.Product?.Model,
+            Rules = options.Product?.ProtocolRules as ServerRules ?? ServerRules.None,
+        };
         var store = new KvStoreOptions
         {
             Protocol = PrimaryBackupStore.Name,
@@ -208,7 +200,7 @@ internal sealed record DatabasePlan(
             return store with { Placement = options.Placement };
         }
 
-        PromotionOptions defaults = settings.Preset is null
+        PromotionOptions defaults = settings.ProductName is null
             ? settings.Promotion with
             {
                 Decision = PromotionOptions.ZeroDuration,

@@ -53,8 +53,7 @@ internal static class DatabaseResharding
     public static ShardRoster RosterOf(DatabaseOptions options, int nodes) =>
         new(options.Shards)
         {
-            FollowsSwarms =
-                DatabasePlan.Resolve(options).AlwaysReplicatesMap || options.Partition.IsAutomatic,
+            FollowsSwarms = options.Plan.AlwaysReplicatesMap || options.Partition.IsAutomatic,
             SplitsInPlace = options.Features.Moves is { SplitsInPlace: true },
             Risk =
                 nodes == 2
@@ -79,7 +78,7 @@ internal static class DatabaseResharding
     /// <summary>Returns the settings of the mover, or null if the database needs no replicated map in a run.</summary>
     public static ReshardingPlan? PlanOf(ComponentDeployment deployment, DatabaseOptions options)
     {
-        var plan = DatabasePlan.Resolve(options);
+        DatabasePlan plan = options.Plan;
         bool isNeeded =
             plan.AlwaysReplicatesMap || deployment.PlannedChanges.Count > 0 || options.Partition.IsAutomatic;
         if (

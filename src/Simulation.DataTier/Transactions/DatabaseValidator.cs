@@ -16,7 +16,7 @@ internal static class DatabaseValidator
 
     private static IEnumerable<(string Key, string Message)> ValidatePlan(DatabaseOptions options)
     {
-        var plan = DatabasePlan.Resolve(options);
+        DatabasePlan plan = options.Plan;
         foreach (
             (string, string) problem in ValidateStandbys(options)
                 .Concat(ValidateNames(options, plan))

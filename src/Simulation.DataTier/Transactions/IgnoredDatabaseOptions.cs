@@ -12,7 +12,7 @@ internal static class IgnoredDatabaseOptions
 
     private static IEnumerable<IgnoredOption> OfIsolation(DatabaseOptions options)
     {
-        if (options is not { Isolation: { } level, Product.Key: "product", ProductLevel: null })
+        if (options is not { Isolation: { } level, Product: not null, ProductLevel: null })
         {
             yield break;
         }
@@ -41,7 +41,7 @@ internal static class IgnoredDatabaseOptions
 
     private static IEnumerable<IgnoredOption> OfPlan(DatabaseOptions options)
     {
-        var plan = DatabasePlan.Resolve(options);
+        DatabasePlan plan = options.Plan;
         StoreProtocol running = plan.Store.Protocol;
         string? selector = plan.Store.SelectedBy;
         IgnoredOption Ignored(string key, string value) =>
@@ -62,14 +62,6 @@ internal static class IgnoredDatabaseOptions
         )
         {
             yield return Ignored("replication.consistency", level);
-        }
-
-        if (
-            options.Failover is { } preset
-            && (!plan.Requested.IsSelectedByProduct || plan.Requested.Protocol.Name != running.Name)
-        )
-        {
-            yield return Ignored("failover", preset);
         }
 
         if (

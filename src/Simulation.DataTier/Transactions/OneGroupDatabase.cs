@@ -18,7 +18,7 @@ internal static class OneGroupDatabase
     /// <summary>Returns whether the database is one ring, whose nodes faults can add and remove.</summary>
     public static bool IsRing(DatabaseOptions options) =>
         options is { Shards: 1, Routing: not RoutingRule.Client, Partition.By: PartitionRule.Hash }
-        && RingPlan.IsRing(DatabasePlan.Resolve(options).Store);
+        && RingPlan.IsRing(options.Plan.Store);
 
     /// <summary>Returns whether <c>capacity</c> applies to the ranges of a managed service.</summary>
     public static bool IsThrottled(DatabaseOptions options) =>

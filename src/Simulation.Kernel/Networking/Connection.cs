@@ -335,13 +335,7 @@ public sealed class Connection : IEventTarget
 
         if (tag == ArrivedTag && Local is { HasMessageCost: true, Cpu: null })
         {
-            Local.World.Loop.After(
-                Local.Node.MessageCpu.Reserve(Local.Node.MessageCost),
-                this,
-                null,
-                null,
-                CpuDoneTag
-            );
+            Local.Node.MessageCpu.Charge(this, null, null, CpuDoneTag);
         }
         else
         {

@@ -9,18 +9,12 @@ namespace Simulation.Kernel.Networking;
 /// </summary>
 /// <remarks>
 /// A segment that is delivered normally costs one event and is not queued. There is no congestion window,
-/// except that nothing new is sent during a timeout retransmission. Sources: RFC 6298 for the timer, with
-/// Linux's limits tcp_retries2 and tcp_syn_retries, and RFC 5681 for fast retransmit.
+/// except that nothing new is sent during a timeout retransmission. Source: RFC 5681 for fast retransmit.
 /// </remarks>
 internal sealed class SegmentSender(Connection connection, ConnectionOptions options) : SimEvent
 {
-    private const int RetriesMax = 15;
-    private const int HandshakeRetriesMax = 6;
     private const int DuplicateAckThreshold = 3;
     private const long TimerTag = -1;
-    private static readonly SimDuration MinTimeout = 200.Milliseconds;
-    private static readonly SimDuration MaxTimeout = 120.Seconds;
-    private static readonly SimDuration HandshakeTimeout = 1.Seconds;
 
     private readonly Network _network = connection.Local.World.Network;
     private readonly EventLoop _loop = connection.Local.World.Loop;
@@ -40,24 +34,13 @@ internal sealed class SegmentSender(Connection connection, ConnectionOptions opt
     /// <summary>Whether the sender has stopped permanently.</summary>
     public bool IsStopped { get; private set; }
 
-    private bool IsInHandshake => _queue is [{ Message: ConnectionSignal { ExpectedReply: not null } }, ..];
+    public bool IsInHandshake => _queue is [{ Message: ConnectionSignal { ExpectedReply: not null } }, ..];
 
     /// <summary>Whether new segments must wait until the first queued segment is acknowledged.</summary>
     private bool IsStalled => _retryCount > 0 || IsInHandshake;
 
-    /// <summary>The retransmission timeout, with exponential backoff. At least the measured round-trip time.</summary>
-    private SimDuration RetransmitTimeout
-    {
-        get
-        {
-            SimDuration first =
-                IsInHandshake ? HandshakeTimeout
-                : _roundTripTime > MinTimeout ? _roundTripTime
-                : MinTimeout;
-            SimDuration wait = first * (1L << _retryCount);
-            return wait < MaxTimeout ? wait : MaxTimeout;
-        }
-    }
+    private SimDuration RetransmitTimeout =>
+        TcpSchedule.WaitAfter(_retryCount, IsInHandshake, _roundTripTime);
 
     /// <summary>Starts the handshake. Later messages are queued until it completes.</summary>
     public void Open()
@@ -249,7 +232,7 @@ internal sealed class SegmentSender(Connection connection, ConnectionOptions opt
 
         if (_queue[0].SentAt + RetransmitTimeout <= _loop.Now)
         {
-            if (_retryCount == (IsInHandshake ? HandshakeRetriesMax : RetriesMax))
+            if (_retryCount == TcpSchedule.RepeatsMax(IsInHandshake))
             {
                 connection.TimeOut();
                 return;

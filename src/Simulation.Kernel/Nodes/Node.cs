@@ -31,7 +31,7 @@ public sealed class Node
     private int _drainCount;
     private bool _isAlive = true;
     private bool _isPermanentlyUp;
-    private SerialCpu? _messageCpu;
+    private MessageCpu? _messageCpu;
 
     internal Node(World world, int index, string name, Place place, int placeIndex)
     {
@@ -125,10 +125,13 @@ public sealed class Node
     /// <summary>The number of connections between this node and other nodes, including those being opened.</summary>
     public int ConnectionCount { get; internal set; }
 
+    /// <summary>Whether the node is in <see cref="Topology.Home"/>.</summary>
+    internal bool IsAtHome => Place.Region == _world.Topology.Home;
+
     internal int PlaceIndex { get; }
 
     /// <summary>The queue in which messages pay <see cref="MessageCost"/>.</summary>
-    internal SerialCpu MessageCpu => _messageCpu ??= new SerialCpu(_world.Loop);
+    internal MessageCpu MessageCpu => _messageCpu ??= new MessageCpu(_world.Loop, this);
 
     /// <summary>The number of active crashes and pauses.</summary>
     internal int StopCount => _crashCount + _pauseCount;

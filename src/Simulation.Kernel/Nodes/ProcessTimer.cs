@@ -8,7 +8,7 @@ namespace Simulation.Kernel.Nodes;
 internal delegate ProcessTimer TimerFactory(string name, Action due);
 
 /// <summary>A reusable one-shot timer that runs on its node's clock. Setting it again reschedules it.</summary>
-public sealed class ProcessTimer : SimEvent
+public sealed class ProcessTimer : SimEvent, ICoreJob
 {
     private readonly Process _process;
     private SimTime _dueAt = SimTime.MaxValue;
@@ -106,6 +106,8 @@ public sealed class ProcessTimer : SimEvent
     }
 
     internal bool BelongsTo(Process? process) => ReferenceEquals(_process, process);
+
+    bool ICoreJob.BelongsTo(Process? process) => BelongsTo(process);
 
     /// <summary>Returns whether the timer has fired and was not cancelled since, and clears that state.</summary>
     internal bool ConsumeFired()

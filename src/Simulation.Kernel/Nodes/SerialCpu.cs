@@ -3,12 +3,7 @@ using Simulation.Kernel.Time;
 
 namespace Simulation.Kernel.Nodes;
 
-/// <summary>Charges a fixed cost for each message, one at a time, to processes without their own costs.</summary>
-/// <remarks>
-/// It cannot run on <see cref="ServerCpu"/> without changing released results. It fixes a message's delay in advance,
-/// which <c>slow-cpu</c> needs when the message is sent. It also keeps working during a pause, uses none of the node's
-/// cores, and is not multiplied by <see cref="Node.Slowness"/>.
-/// </remarks>
+/// <summary>A core that does one job at a time for a single user, so that each delay is known in advance.</summary>
 internal sealed class SerialCpu(EventLoop loop)
 {
     private SimTime _busyUntil;

@@ -93,7 +93,8 @@ internal sealed class ServerCpu(EventLoop loop, Node node, int threads, Admissio
     private void Enqueue(CpuJob job)
     {
         Queue<CpuJob> queue = _queues[(int)job.Demand.Priority];
-        if (job.Demand.MayRefuse && queue.Count >= limits.Length)
+        bool startsAtOnce = _busyThreads + job.Parts <= threads && WaitingCount == 0 && job.Owner.IsRunning;
+        if (!startsAtOnce && job.Demand.MayRefuse && queue.Count >= limits.Length)
         {
             if (!limits.ShedsOldest || !queue.Peek().Demand.MayRefuse)
             {
@@ -104,7 +105,7 @@ internal sealed class ServerCpu(EventLoop loop, Node node, int threads, Admissio
             Dequeue(queue).OnEnded(isRefused: true);
         }
 
-        if (_busyThreads + job.Parts <= threads && WaitingCount == 0 && job.Owner.IsRunning)
+        if (startsAtOnce)
         {
             StartParts(job);
             return;

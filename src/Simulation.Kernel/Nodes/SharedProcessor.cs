@@ -20,9 +20,9 @@ public sealed class SharedProcessor(EventLoop loop, int cores)
     private const long MillicoresPerCore = 1_000;
 
     private readonly long _millicores = cores * MillicoresPerCore;
-    private readonly PriorityQueue<ProcessTimer, (long End, long Number)> _runningJobs = new();
-    private readonly List<(ProcessTimer Timer, SimDuration Work)> _frozenJobs = [];
-    private ProcessTimer? _armedTimer;
+    private readonly PriorityQueue<ICoreJob, (long End, long Number)> _runningJobs = new();
+    private readonly List<(ICoreJob Timer, SimDuration Work)> _frozenJobs = [];
+    private ICoreJob? _armedTimer;
     private long _attainedService;
     private long _sequence;
     private SimTime _attainedAt;
@@ -60,18 +60,22 @@ public sealed class SharedProcessor(EventLoop loop, int cores)
     /// <param name="timer">A timer of a process on the node. The caller must not set it while the job
     /// runs.</param>
     /// <param name="work">The job's duration at full speed.</param>
-    public void Begin(ProcessTimer timer, SimDuration work)
+    public void Begin(ProcessTimer timer, SimDuration work) => Begin((ICoreJob)timer, work);
+
+    /// <summary>Removes a completed job. Call this when its timer fires.</summary>
+    public void End(ProcessTimer timer) => End((ICoreJob)timer);
+
+    internal void Begin(ICoreJob timer, SimDuration work)
     {
         Advance();
         _runningJobs.Enqueue(timer, (_attainedService + work.Nanoseconds * UnitsPerNanosecond, ++_sequence));
         ScheduleNextCompletion();
     }
 
-    /// <summary>Removes a completed job. Call this when its timer fires.</summary>
-    public void End(ProcessTimer timer)
+    internal void End(ICoreJob timer)
     {
         Advance();
-        bool isAny = _runningJobs.TryDequeue(out ProcessTimer? first, out (long End, long) due);
+        bool isAny = _runningJobs.TryDequeue(out ICoreJob? first, out (long End, long) due);
         Invariant.That(isAny && ReferenceEquals(first, timer));
         _attainedService = Math.Max(_attainedService, due.End);
         _armedTimer = null;
@@ -79,7 +83,7 @@ public sealed class SharedProcessor(EventLoop loop, int cores)
     }
 
     /// <summary>Takes a running job off the processor, cancels its timer and returns its remaining work.</summary>
-    internal SimDuration Suspend(ProcessTimer timer)
+    internal SimDuration Suspend(ICoreJob timer)
     {
         Advance();
         bool isRunning = _runningJobs.Remove(timer, out _, out (long End, long) due);
@@ -93,7 +97,7 @@ public sealed class SharedProcessor(EventLoop loop, int cores)
     /// <summary>Takes the jobs of a paused process off the processor until <see cref="Thaw"/>.</summary>
     internal void Freeze(Process? process)
     {
-        ProcessTimer[] timers =
+        ICoreJob[] timers =
         [
             .. _runningJobs
                 .UnorderedItems.Where(job => job.Element.BelongsTo(process))
@@ -130,7 +134,7 @@ public sealed class SharedProcessor(EventLoop loop, int cores)
     internal void RemoveJobsOf(Process process)
     {
         Advance();
-        List<(ProcessTimer Timer, (long End, long Number) Due)> remaining =
+        List<(ICoreJob Timer, (long End, long Number) Due)> remaining =
         [
             .. _runningJobs.UnorderedItems.Where(job => !job.Element.BelongsTo(process)),
         ];
@@ -156,7 +160,7 @@ public sealed class SharedProcessor(EventLoop loop, int cores)
     /// <summary>Sets the timer of the job that finishes first at the current speed.</summary>
     private void ScheduleNextCompletion()
     {
-        if (!_runningJobs.TryPeek(out ProcessTimer? first, out (long End, long) due))
+        if (!_runningJobs.TryPeek(out ICoreJob? first, out (long End, long) due))
         {
             return;
         }

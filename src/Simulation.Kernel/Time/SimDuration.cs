@@ -19,6 +19,8 @@ public readonly record struct SimDuration(long Nanoseconds) : IComparable<SimDur
     /// <summary>The maximum duration, about 292 years.</summary>
     public static readonly SimDuration MaxValue = new(long.MaxValue);
 
+    internal static SimDuration Min(SimDuration one, SimDuration other) => one < other ? one : other;
+
     internal static SimDuration Max(SimDuration one, SimDuration other) => one > other ? one : other;
 
     /// <summary>The duration in seconds, for reporting only.</summary>

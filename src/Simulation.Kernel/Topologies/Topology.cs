@@ -27,6 +27,9 @@ public sealed class Topology
         _random = world.Random.Split("links");
     }
 
+    /// <summary>The region in which every store has its first leader, or null if the scenario names none.</summary>
+    internal string? Home { get; set; }
+
     /// <summary>All nodes, indexed by <see cref="Node.Index"/>.</summary>
     public IReadOnlyList<Node> Nodes => _nodes;
 

@@ -130,7 +130,7 @@ internal static class ConformanceRows
         ),
         new(
             "mongodb-preset",
-            "kind: kv-store, failover: mongodb",
+            "product: mongodb",
             3,
             new ConformanceCell(PrimaryCrash, 8, 14, "MongoDB Manual, \"Replica Set Elections\"")
             {

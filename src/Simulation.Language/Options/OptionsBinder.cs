@@ -97,7 +97,7 @@ internal sealed class OptionsBinder
         var invalidKeys = new List<string>();
         IReadOnlyList<OptionProperty> options = OptionProperty.Of(type);
         object record = start ?? Activator.CreateInstance(type)!;
-        foreach (YamlEntry entry in PresetDependentsLast(map, record))
+        foreach (YamlEntry entry in map.Entries)
         {
             OptionProperty? option = options.FirstOrDefault(option => option.Key == entry.Key.Text);
             if (option is not null)
@@ -181,22 +181,9 @@ internal sealed class OptionsBinder
         }
     }
 
-    /// <summary>Orders the entries so that keys whose initial values come from a preset are bound last.</summary>
-    private static IEnumerable<YamlEntry> PresetDependentsLast(YamlMap map, object record) =>
-        record is IPresetOptions preset
-            ? map.Entries.OrderBy(entry =>
-                preset.PresetKeys.Contains(entry.Key.Text, StringComparer.Ordinal) ? 1 : 0
-            )
-            : map.Entries;
-
     /// <summary>Returns the initial value of a nested record, or null to use its type's defaults.</summary>
-    private static object? InitialValueOf(object record, OptionProperty option, bool isPreset)
+    private static object? InitialValueOf(object record, OptionProperty option)
     {
-        if (!isPreset)
-        {
-            return (record as IPresetOptions)?.StartOf(option.Key);
-        }
-
         if (option.Property.GetValue(record) is not { } shared)
         {
             return null;
@@ -215,7 +202,7 @@ internal sealed class OptionsBinder
     {
         if (node is YamlMap map && OptionProperty.IsRecord(option.Type))
         {
-            object? start = InitialValueOf(record, option, isPreset);
+            object? start = isPreset ? InitialValueOf(record, option) : null;
             if (BindRecord(map, option.Type, [], $"'{option.Key}'", start) is { } nested)
             {
                 option.Property.SetValue(record, nested);

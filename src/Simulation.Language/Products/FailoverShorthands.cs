@@ -35,10 +35,7 @@ internal sealed class FailoverShorthands(YamlMap scenario, KindCatalog kinds, Pr
         }
 
         NamedProduct? product = NamedProduct.Of(component, kinds);
-        if (
-            product is null
-            && (component[NamedProduct.Key] ?? ValueOf(component, NamedProduct.PresetKey)) is not null
-        )
+        if (product is null && component[NamedProduct.Key] is not null)
         {
             // The name of the product is reported instead.
             return component;
@@ -75,7 +72,7 @@ internal sealed class FailoverShorthands(YamlMap scenario, KindCatalog kinds, Pr
             return [];
         }
 
-        YamlNode? name = ValueOf(component, NamedProduct.Key) ?? ValueOf(component, NamedProduct.PresetKey);
+        YamlNode? name = ValueOf(component, NamedProduct.Key);
         ProductModel? model = name is YamlScalar known ? kinds.FindModel(known.Text) : null;
         bool isDatabase = component["kind"] is YamlScalar { Text: "database" };
         if ((model is null && !isDatabase) || component["replicas"] is not null)

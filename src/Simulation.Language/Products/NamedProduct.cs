@@ -8,14 +8,12 @@ using Simulation.Language.Yaml;
 
 namespace Simulation.Language.Products;
 
-/// <summary>The product that a component names under <c>product</c> or <c>failover</c>.</summary>
+/// <summary>The product that a component names under <c>product</c>.</summary>
 /// <param name="Entry">The key and value that name the product.</param>
 /// <param name="Kind">The component's kind.</param>
 internal sealed record NamedProduct(YamlEntry Entry, ProductModel Model, ComponentKind Kind)
 {
     public const string Key = "product";
-
-    public const string PresetKey = "failover";
 
     /// <inheritdoc cref="ProductValues.Nodes"/>
     public IEnumerable<NodeSite> Nodes { get; init; } = [];
@@ -24,7 +22,7 @@ internal sealed record NamedProduct(YamlEntry Entry, ProductModel Model, Compone
     public static NamedProduct? Of(YamlMap component, KindCatalog kinds)
     {
         if (
-            (component.EntryOf(Key) ?? component.EntryOf(PresetKey)) is not { Value: YamlScalar name } entry
+            component.EntryOf(Key) is not { Value: YamlScalar name } entry
             || kinds.FindModel(name.Text) is not { } model
         )
         {
@@ -32,7 +30,7 @@ internal sealed record NamedProduct(YamlEntry Entry, ProductModel Model, Compone
         }
 
         string? kind = (component["kind"] as YamlScalar)?.Text;
-        return kind is not null && model.Kinds.Contains(kind) && (entry.Key.Text == Key || model.IsPreset)
+        return kind is not null && model.Kinds.Contains(kind)
             ? new NamedProduct(entry, model, kinds.FindComponent(kind)!)
             : null;
     }
@@ -95,10 +93,12 @@ internal sealed record NamedProduct(YamlEntry Entry, ProductModel Model, Compone
     {
         ProductExpansion expansion = ExpansionOf(component);
         return ((IProductOptions)Activator.CreateInstance(Kind.OptionsType)!).WithProduct(
-            new ChosenProduct(Entry.Key.Text, Model.Name, expansion.Protocol)
+            new ChosenProduct(
+                expansion.Order is { } order ? Model with { Order = order } : Model,
+                expansion.Protocol
+            )
             {
-                Model = expansion.Order is { } order ? Model with { Order = order } : Model,
-                Transactions = Entry.Key.Text == Key ? expansion.Transactions ?? Model.Transactions : null,
+                Transactions = expansion.Transactions ?? Model.Transactions,
                 ProtocolRules = expansion.ProtocolRules,
                 HasWrittenQueue = expansion.HasWrittenQueue,
                 ClientsFailOver = expansion.ClientsFailOver,

@@ -71,17 +71,6 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
             return component;
         }
 
-        if (component.EntryOf(NamedProduct.PresetKey) is { Value: not YamlScalar { Text: "off" } } preset)
-        {
-            problems.Error(
-                ProblemCode.DoesNotFit,
-                preset.Key.Span,
-                "'product' and 'failover' both choose a product",
-                "remove 'failover'"
-            );
-            component = component.Without(NamedProduct.PresetKey);
-        }
-
         if (component["kind"] is not { } kind)
         {
             var initial = new YamlEntry(

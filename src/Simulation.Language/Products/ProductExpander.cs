@@ -24,7 +24,10 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
     public YamlMap SetAsideSettings(YamlMap scenario) => RewriteComponents(scenario, (name, written) =>
         {
             var failover = new FailoverShorthands(scenario, kinds, problems);
-            YamlMap rest = failover.SetAside(written, out YamlMap shorthands);
+            YamlMap rest = failover.SetAside(
+                StoreSpellings.Rewrite(written, problems),
+                out YamlMap shorthands
+            );
             YamlMap component = failover.Expand(new ProductCheck(kinds, problems).Check(rest), shorthands);
             if (NamedProduct.Of(component, kinds) is not { } product)
             {

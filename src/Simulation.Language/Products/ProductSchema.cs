@@ -38,6 +38,12 @@ internal static class ProductSchema
                 new JsonObject { ["type"] = "string", ["pattern"] = @"\$\{" }
             ),
         };
+        properties[StoreSpellings.Failover] = Spelling(properties[NamedProduct.Key]!, NamedProduct.Key);
+        if (properties["replication"]?["properties"]?[StoreSpellings.Consistency] is { } level)
+        {
+            properties[StoreSpellings.Consistency] = Spelling(level, "replication.consistency");
+        }
+
         foreach (ProductModel model in models)
         {
             IEnumerable<string> names = model
@@ -54,6 +60,13 @@ internal static class ProductSchema
         }
 
         return schema;
+    }
+
+    private static JsonNode Spelling(JsonNode option, string key)
+    {
+        JsonNode copy = option.DeepClone();
+        copy["description"] = $"Another spelling of '{key}'.";
+        return copy;
     }
 
     private static void Allow(JsonObject properties, string name, string title)

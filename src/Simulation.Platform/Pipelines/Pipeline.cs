@@ -1,6 +1,5 @@
 using System.Globalization;
 using Simulation.Components;
-using Simulation.Components.Products;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
@@ -59,8 +58,6 @@ internal sealed class PipelineDefinition : ModelDefinition<PipelineOptions>
     public override bool HoldsData => false;
 
     internal override bool SyncsOwnState => true;
-
-    internal override IReadOnlyList<GapCondition> Gaps => [RestartGap.Condition];
 
     public override IReadOnlyList<ComponentMetric> Metrics =>
         [.. StreamMeters.DeclaredMetrics, .. DagMeters.DeclaredMetrics];

@@ -105,7 +105,10 @@ internal sealed record PipelineOptions : IValidatedOptions
     [Option("The checkpoints from which a stream restarts after a failure.", Default = "{}")]
     public CheckpointOptions? Checkpoint { get; init; }
 
-    [Option("The backoff before a stream restarts after a failure.", Default = "exponential(1s, max=1m)")]
+    [Option(
+        "The backoff before a stream restarts after a failure.",
+        Default = "exponential(1s, max=1m) with 'checkpoint.every', and otherwise no restart, as in Flink"
+    )]
     public Backoff? Restart { get; init; }
 
     [Option(
@@ -181,7 +184,12 @@ internal sealed record PipelineOptions : IValidatedOptions
             AllowedLateness = AllowedLateness ?? SimDuration.Zero,
             Buffers = Buffers ?? new BufferOptions(),
             Checkpoint = Checkpoint ?? new CheckpointOptions(),
-            RestartBackoff = Restart ?? new Backoff(1.Seconds, BackoffGrowth.Exponential, 1.Minutes),
+            RestartBackoff = Restart
+                ?? (
+                    Checkpoint?.Every is null
+                        ? null
+                        : new Backoff(1.Seconds, BackoffGrowth.Exponential, 1.Minutes)
+                ),
             Sink = Sink ?? SinkRule.Idempotent,
             TransactionTimeout = TransactionTimeout ?? 60.Minutes,
             PlantedBug = Planted ?? PlantedStreamBug.None,

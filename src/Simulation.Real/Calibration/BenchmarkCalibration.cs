@@ -97,9 +97,7 @@ internal sealed class BenchmarkCalibration(ScenarioCell cell, ProblemList proble
         PlannedComponent[] candidates =
         [
             .. from component in cell.Components
-            let product = (
-                (OptionOf(component, "product") ?? OptionOf(component, "failover")) as YamlScalar
-            )?.Text
+            let product = (OptionOf(component, "product") as YamlScalar)?.Text
             let model = cell.Kinds.Models.FirstOrDefault(one => one.Name == product)
             where
                 component.Options is ICpuOptions

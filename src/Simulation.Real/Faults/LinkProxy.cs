@@ -2,6 +2,8 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
+using Simulation.Kernel.Time;
+using TcpSchedule = Simulation.Kernel.Networking.TcpSchedule;
 
 namespace Simulation.Real.Faults;
 
@@ -227,7 +229,12 @@ internal sealed class LinkProxy : IDisposable
         do
         {
             await passing;
-            await Task.Delay(TcpRetransmission.TimeUntilNext(Stopwatch.GetElapsedTime(since), isNew));
+            var elapsed = new SimDuration(
+                Stopwatch.GetElapsedTime(since).Ticks * TimeSpan.NanosecondsPerTick
+            );
+            await Task.Delay(
+                TimeSpan.FromSeconds((TcpSchedule.RepeatAtOrAfter(elapsed, isNew) - elapsed).TotalSeconds)
+            );
             passing = _linkOpenSignal.Task;
         } while (!passing.IsCompleted);
     }

@@ -363,9 +363,7 @@ internal sealed class ComponentBinder(BindContext context)
     }
 
     private static string? SuggestProductKey(YamlMap component) =>
-        component.Keys.FirstOrDefault(key =>
-            key == NamedProduct.PresetKey || Suggestion.Nearest(key, [NamedProduct.Key]) is not null
-        )
+        component.Keys.FirstOrDefault(key => Suggestion.Nearest(key, [NamedProduct.Key]) is not null)
             is { } written
             ? $"or write '{NamedProduct.Key}' instead of '{written}'"
             : null;

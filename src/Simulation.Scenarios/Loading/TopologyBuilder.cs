@@ -24,6 +24,7 @@ internal static class TopologyBuilder
             world.Topology.SetLinks(rule);
         }
 
+        world.Topology.Home = options.Home;
         SetClocks(world, options.Clock);
     }
 

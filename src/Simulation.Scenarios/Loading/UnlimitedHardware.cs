@@ -236,7 +236,7 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
 
         return component.Kind switch
         {
-            _ when (component.Options as IKeyStoreOptions)?.Product?.Model?.PartitionLimit is { } limit =>
+            _ when (component.Options as IKeyStoreOptions)?.Product?.Model.PartitionLimit is { } limit =>
                 $"set 'kind: database' and 'capacity' to the rate of one partition, which is at most {limit}",
             _ when component.Options is ICpuOptions =>
                 $"set 'cpu' on {component.Name}, such as 'cpu: {{read: 140us, write: 260us, threads: 8}}'",

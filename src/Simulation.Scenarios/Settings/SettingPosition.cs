@@ -50,7 +50,7 @@ internal sealed record SettingPosition(string Path, YamlNode? Final, YamlNode? W
                 IsOfProduct
                 || (
                     Written is YamlMap map
-                    && (map[NamedProduct.Key] ?? map[NamedProduct.PresetKey]) is not null
+                    && (map[NamedProduct.Key] ?? map[StoreSpellings.Failover]) is not null
                 ),
         };
 }

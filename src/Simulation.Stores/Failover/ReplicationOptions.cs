@@ -76,7 +76,8 @@ internal record ReplicationOptions
         Mode switch
         {
             ReplicationWay.Auto => Lag is null ? own : own with { Lag = Lag },
-            ReplicationWay.SemiSync when own is { Preset: not null, Mode: ReplicationMode.SemiSync } => own,
+            ReplicationWay.SemiSync when own is { ProductName: not null, Mode: ReplicationMode.SemiSync } =>
+                own,
             ReplicationWay.Async => own with { Mode = ReplicationMode.Async, Lag = Lag ?? own.Lag },
             ReplicationWay.SemiSync => own with
             {
@@ -92,13 +93,13 @@ internal record ReplicationOptions
     /// </summary>
     /// <param name="protocol">The protocol name, or null.</param>
     /// <param name="consistency">The consistency level, or null.</param>
-    /// <param name="failover">The failover preset, which implies a mode, or null.</param>
-    internal string? FindConflict(string? protocol, string? consistency, string? failover) =>
-        Lag is not null && !UsesLogShipping && failover is null ? "'lag' requires 'mode: async'"
+    /// <param name="product">The product, which implies a mode, or null.</param>
+    internal string? FindConflict(string? protocol, string? consistency, string? product) =>
+        Lag is not null && !UsesLogShipping && product is null ? "'lag' requires 'mode: async'"
         : UsesLogShipping && consistency is not null
             ? $"'mode' and 'consistency: {consistency}' both choose how writes are replicated: "
                 + "remove 'mode' or 'consistency'"
-        : UsesLogShipping && failover is null && protocol is not (null or "primary-backup")
+        : UsesLogShipping && product is null && protocol is not (null or "primary-backup")
             ? $"'mode' requires protocol 'primary-backup', not '{protocol}': remove 'mode' or 'protocol'"
         : null;
 }

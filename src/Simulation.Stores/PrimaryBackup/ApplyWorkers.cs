@@ -67,8 +67,33 @@ internal sealed class ApplyWorkers
     private double BusyNanoseconds =>
         _busy.Nanoseconds + ((double)_busy.Workers * (_self.TrueTime - _busy.Since).Nanoseconds);
 
+    /// <summary>Drops the records that are not applied yet, if the product does that in a failover.</summary>
+    public void DiscardBacklog(TermOrigin origin)
+    {
+        Advance();
+        if (Backlog == 0 || origin != TermOrigin.Failover || !_self.Options.Rules.DiscardsBacklog)
+        {
+            return;
+        }
+
+        ProcessRef address = _self.Context.Address;
+        MechanismLog
+            .In(address.World)
+            ?.Add(
+                address.GroupName,
+                "discarded-backlog",
+                new Explained(WrongData: ["failover"]),
+                Backlog,
+                count: 0
+            )
+            ?.Text =
+                $"the new primary {address.Node.Name} discarded {Backlog} writes that it had not applied";
+        _self.Journal.TruncateFrom(End);
+        _self.SyncQueue.OnTruncated(End);
+    }
+
     /// <summary>Records that the replica has become the primary, and reports a backlog that delays it.</summary>
-    public void BeginTerm(TermOrigin origin)
+    public void BeginTerm()
     {
         _termStart = _self.Journal.End;
         Advance();
@@ -79,16 +104,6 @@ internal sealed class ApplyWorkers
                 .Record(address, "promotion-backlog", Symptoms.Failures | Symptoms.LateRecovery, Backlog)
                 ?.Text =
                     $"the new primary {address.Node.Name} had to apply {Backlog} writes before it could serve";
-            if (origin is TermOrigin.Failover or TermOrigin.Operator)
-            {
-                CircumstanceLog.Record(address, Circumstance.PromotedWithBacklog);
-                RunNotes
-                    .Of(address.World)
-                    .Add(
-                        "A promoted replica first applied its backlog. A failover that does not wait for that "
-                            + "is faster, but loses those writes."
-                    );
-            }
         }
     }
 

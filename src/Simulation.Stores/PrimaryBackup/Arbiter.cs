@@ -131,6 +131,7 @@ internal sealed class Arbiter
             new PlacementOptions(),
             [.. store.Nodes.Where(options.IsWitness)]
         );
+        own = [.. own, .. FindThirdRegion(store, own)];
         Node[] added = AddNodes(store, Role, home, own);
         if (added.Length > 0)
         {
@@ -148,6 +149,16 @@ internal sealed class Arbiter
 
         return [.. own, .. added];
     }
+
+    /// <summary>Returns a node that breaks the tie between two voters in different regions, if there is one.</summary>
+    private static IEnumerable<Node> FindThirdRegion(StoreDeployment store, Node[] own) =>
+        own is [var one, var other] && one.Place.Region != other.Place.Region
+            ? store
+                .World.Topology.ServersIn([])
+                .Where(node => Array.TrueForAll(own, voter => voter.Place.Region != node.Place.Region))
+                .OrderBy(node => node.Processes.Count)
+                .Take(1)
+            : [];
 
     /// <summary>Adds a node in each of three regions if the store spans that many, or else three at home.</summary>
     private static Node[] AddProviderNodes(StoreDeployment store, string role, Place home)

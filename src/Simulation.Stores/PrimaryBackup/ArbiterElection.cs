@@ -198,7 +198,12 @@ internal sealed class ArbiterElection : PrimaryElection
             // The round trip or the copy may be slow, and rivals must not collide again.
             _patience = _patience < Options.ArbiterTimeout ? _patience * 2 : _patience;
             ClearAnswers();
-            Enter(Phase.Waiting, new SimDuration(Context.Random.NextBelow(FirstPatience.Nanoseconds)));
+            SimDuration? retry = _phase == Phase.Claiming ? Options.Rules.ElectionRetry : null;
+            Enter(
+                Phase.Waiting,
+                (retry ?? SimDuration.Zero)
+                    + new SimDuration(Context.Random.NextBelow(FirstPatience.Nanoseconds))
+            );
         }
         else
         {

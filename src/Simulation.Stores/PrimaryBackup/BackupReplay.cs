@@ -14,12 +14,13 @@ internal sealed class BackupReplay
     private ModelAssumption? _assumption;
     private long _readyEnd;
     private long _heldEnd;
+    private long _batchEnd;
 
     public BackupReplay(GroupMember self)
     {
         _self = self;
         _delay = new ReplayDelay(self.Context.Address);
-        _timer = self.Context.CreateTimer("replay", () => Resumed?.Invoke());
+        _timer = self.Context.CreateTimer("replay", OnBatchApplied);
     }
 
     /// <summary>Raised when a delay has elapsed.</summary>
@@ -47,10 +48,9 @@ internal sealed class BackupReplay
     {
         long before = Math.Max(_readyEnd, _self.Journal.AppliedCount);
         _readyEnd = Math.Max(before, end);
-        if (end > before && _self.Group.AnnouncesCommits && !_timer.IsSet && _delay.Draw() is { } delay)
+        if (end > before && _self.Group.AnnouncesCommits && !_timer.IsSet)
         {
-            _heldEnd = before;
-            _timer.Set(delay);
+            BeginBatch(before);
         }
     }
 
@@ -59,5 +59,24 @@ internal sealed class BackupReplay
     {
         _readyEnd = 0;
         _timer.Cancel();
+    }
+
+    private void BeginBatch(long start)
+    {
+        if ((_delay.Draw() ?? _delay.DrawBetween(_self.Options.Order?.ApplyTime)) is { } delay)
+        {
+            (_heldEnd, _batchEnd) = (start, _readyEnd);
+            _timer.Set(delay);
+        }
+    }
+
+    private void OnBatchApplied()
+    {
+        if (_readyEnd > _batchEnd && _self.Options.Order?.ApplyTime is not null)
+        {
+            BeginBatch(_batchEnd);
+        }
+
+        Resumed?.Invoke();
     }
 }

@@ -11,7 +11,11 @@ internal sealed class ClusterState(IProcessContext context, Arbiter arbiter)
     private static readonly SimDuration RejoinDelayMax = 5.Seconds;
 
     private readonly HashSet<int> _silentGroups = [];
-    private readonly HashSet<int> _failedGroups = [];
+
+    /// <summary>
+    /// The shards that are marked as failed, each with the earliest time at which its primary is cleared.
+    /// </summary>
+    private readonly Dictionary<int, SimTime> _failedGroups = [];
     private readonly Dictionary<int, HashSet<int>> _accusersByGroup = [];
     private SimTime? _rejoinsAt;
 
@@ -20,7 +24,7 @@ internal sealed class ClusterState(IProcessContext context, Arbiter arbiter)
     /// <summary>Returns whether the node is or just was in a minority, or knows that a shard has no primary.</summary>
     /// <param name="isPrimary">Whether the node knows of no successor. Only such a node waits after a minority.</param>
     public bool IsDown(bool isPrimary) =>
-        IsInMinority || arbiter.CountVotes(_failedGroups) > 0 || (isPrimary && context.Now < _rejoinsAt);
+        IsInMinority || arbiter.CountVotes(_failedGroups.Keys) > 0 || (isPrimary && context.Now < _rejoinsAt);
 
     /// <summary>Records that this node does not hear a shard's primary.</summary>
     public void OnSilent(int group) => _silentGroups.Add(group);
@@ -36,16 +40,20 @@ internal sealed class ClusterState(IProcessContext context, Arbiter arbiter)
         accusers.UnionWith(seats);
         if (arbiter.CountVotes(accusers) >= arbiter.Majority)
         {
-            _failedGroups.Add(group);
+            _failedGroups.TryAdd(group, context.Now + (arbiter.Options.ElectionTimeout * 2));
         }
     }
 
     /// <summary>Records that this node hears a shard's primary.</summary>
-    public void OnHeard(int group)
+    public void OnHeard(int group, bool isNewPrimary)
     {
         bool wasInMinority = IsInMinority;
         _silentGroups.Remove(group);
-        _failedGroups.Remove(group);
+        if (isNewPrimary || context.Now >= _failedGroups.GetValueOrDefault(group))
+        {
+            _failedGroups.Remove(group);
+        }
+
         _accusersByGroup.Remove(group);
         if (wasInMinority && !IsInMinority)
         {

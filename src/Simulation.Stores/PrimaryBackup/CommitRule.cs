@@ -11,7 +11,8 @@ internal static class CommitRule
     /// <param name="backups">The progress of each backup.</param>
     /// <remarks>
     /// In sync mode, the view must contain a majority, so that every electable candidate has all acknowledged
-    /// writes. A witness counts towards it because it votes only for members of the view.
+    /// writes, unless no candidate is ever elected. A witness counts towards it because it votes only for members of
+    /// the view.
     /// </remarks>
     public static long CommitPosition(
         PrimaryBackupOptions options,
@@ -121,6 +122,11 @@ internal static class CommitRule
             }
         }
 
-        return IsViewMajority(backups) || options.Planted == PlantedBug.KeepAcknowledgingOnMinority ? end : 0;
+        return
+            !options.VotesOnViews
+            || IsViewMajority(backups)
+            || options.Planted == PlantedBug.KeepAcknowledgingOnMinority
+            ? end
+            : 0;
     }
 }

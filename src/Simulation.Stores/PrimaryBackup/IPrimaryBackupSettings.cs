@@ -3,6 +3,6 @@ namespace Simulation.Stores.PrimaryBackup;
 /// <summary>The options of a component that can run as a primary with standbys.</summary>
 internal interface IPrimaryBackupSettings
 {
-    /// <summary>Returns the settings with the failover preset and replication options applied.</summary>
+    /// <summary>Returns the settings with the replication options applied.</summary>
     PrimaryBackupOptions EffectivePrimaryBackup();
 }

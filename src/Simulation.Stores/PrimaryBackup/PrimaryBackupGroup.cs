@@ -50,7 +50,9 @@ internal sealed class PrimaryBackupGroup
         AnnouncesCommits =
             options.SharedStorage
             || Regions is not null
-            || options is { Model.Order: not null, Reads: ReadSource.Any };
+            || options
+                is { Reads: ReadSource.Any }
+                    and ({ Model.Order: not null } or { Mode: ReplicationMode.Sync });
         _defersRegions = options.Regions is { IsSynchronous: false };
     }
 

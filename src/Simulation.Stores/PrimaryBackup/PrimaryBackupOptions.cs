@@ -142,7 +142,7 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
         init => ChosenPersistence = value;
     }
 
-    /// <summary>The value of <see cref="Persistence"/>, or null if a preset may choose it.</summary>
+    /// <summary>The value of <see cref="Persistence"/>, or null if a product may choose it.</summary>
     internal Persistence? ChosenPersistence { get; init; }
 
     [Option(
@@ -194,7 +194,8 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
 
     [Option(
         "How long writes wait for an unresponsive backup in sync mode before it is removed from the "
-            + "view, the set of in-sync replicas. With 'regions', it applies to a whole region.",
+            + "view, the set of in-sync replicas. That needs a majority, unless promotion is by hand and there is no "
+            + "arbiter or witness. With 'regions', it applies to a whole region.",
         Min = "10ms"
     )]
     public SimDuration ViewTimeout { get; init; } = 500.Milliseconds;
@@ -209,8 +210,8 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
     [Option("A deliberate bug for testing the checkers.")]
     public PlantedBug? Planted { get; init; }
 
-    /// <summary>The failover preset that these settings derive from, or null for none.</summary>
-    internal string? Preset { get; init; }
+    /// <summary>The product that these settings derive from, or null for none.</summary>
+    internal string? ProductName { get; init; }
 
     /// <summary>The product, for its rules that have no generic key, or null.</summary>
     internal ProductModel? Model { get; init; }
@@ -250,6 +251,9 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
             || (Mode == ReplicationMode.SemiSync && Promotion.From != PromotionSource.Any)
         );
 
+    /// <summary>Whether a primary in sync mode needs a majority to drop a backup, which could otherwise win.</summary>
+    internal bool VotesOnViews => !Promotion.ByHand || Witnesses.Count > 0;
+
     /// <summary>Whether a write waits for only some of the recorded backups.</summary>
     internal bool AcknowledgesByQuorum =>
         Mode == ReplicationMode.SemiSync && Promotion.From == PromotionSource.Quorum;
@@ -260,8 +264,12 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
     /// <summary>Whether a record counts only once it is synced.</summary>
     internal bool WaitsForDisk => Persistence == Persistence.Log && SyncInterval is null;
 
-    /// <summary>The product's commit order, or null if it has none or does not sync and ship its own log.</summary>
-    internal CommitOrder? Order => WaitsForDisk && !SharedStorage && Regions is null ? Model?.Order : null;
+    /// <summary>The commit order, or null for Raft's or if the product does not sync and ship its own log.</summary>
+    internal CommitOrder? Order =>
+        SharedStorage || Regions is not null ? null
+        : Model?.Order is { } order ? (WaitsForDisk ? order : null)
+        : Mode == ReplicationMode.Sync ? CommitOrder.Synchronous
+        : null;
 
     internal SimDuration HandoverTimeout => Handover.Timeout ?? ElectionTimeout;
 
@@ -276,7 +284,9 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
     internal ReadFrom ReadSourceOf(RequestConsistency? requested) =>
         Regions is null && requested?.ReadLevel?.Kind == LevelKind.Linearizable
             ? ReadFrom.Primary
-            : requested?.From ?? (Reads == ReadSource.Any ? ReadFrom.Nearest : ReadFrom.Primary);
+            : requested?.From
+                ?? Rules.PreferredSource
+                ?? (Reads == ReadSource.Any ? ReadFrom.Nearest : ReadFrom.Primary);
 
     /// <summary>Returns the level of a read, or null if it returns whatever the replica has applied.</summary>
     internal LevelKind? ReadLevelOf(RequestConsistency? requested) =>
@@ -310,7 +320,8 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
                 .OrderByDescending(node =>
                     (
                         PreferenceOf(node).IsPreferred,
-                        Math.Min(MemberOn(node).Priority, ElectsByMajority ? int.MaxValue : 1)
+                        Math.Min(MemberOn(node).Priority, ElectsByMajority ? int.MaxValue : 1),
+                        node.IsAtHome
                     )
                 ),
         ];
@@ -374,7 +385,8 @@ internal enum ReplicationMode
     SemiSync,
 
     /// <summary>
-    /// The disks of all replicas in the view, which must contain a majority or be known to the arbiter.
+    /// The disks of all replicas in the view. With automatic failover, it must contain a majority or be known to the
+    /// arbiter.
     /// </summary>
     Sync,
 

@@ -342,7 +342,11 @@ internal abstract class PrimaryBackupReplica(
                 _member.FullSync?.AwaitDemotion();
             }
 
-            CircumstanceLog.Record(Address, Circumstance.StandbyRestarted);
+            if (group.Arbiter is { } arbiter && arbiter.Members.Count(Address.Reaches) < arbiter.Majority)
+            {
+                CircumstanceLog.Record(Address, Circumstance.StandbyRestartedWithoutArbiter);
+            }
+
             _election.ReportLostRole();
             Demote(claim);
         }

@@ -145,6 +145,7 @@ internal static class PrimaryBackupStore
             }
         );
         group.Replicas = [.. replicas, .. copies];
+        GroupLinks.Register(deployment.World, group, options.Rules);
         return replicas;
     }
 }

@@ -29,9 +29,23 @@ internal readonly record struct ReadRoute(
     )
     {
         ReadFrom from = self.Options.ReadSourceOf(requested);
+        bool fallsBack =
+            self.Options.Rules.ReadsFallBack
+            && requested?.From is null
+            && requested?.ReadLevel?.Kind != LevelKind.Linearizable;
         if (from == ReadFrom.Replica && role.Term is { } term)
         {
-            return ToStandby(self, term, client);
+            ReadRoute route = ToStandby(self, term, client);
+            return fallsBack && route.Refusal is not null ? new(role.IsServing) : route;
+        }
+
+        if (
+            fallsBack
+            && role.Term is null
+            && !(self.TrueTime - self.CurrentAt < self.Options.HeartbeatInterval * 2)
+        )
+        {
+            from = ReadFrom.Nearest;
         }
 
         if (from == ReadFrom.Primary || !self.Group.Members[self.Index].Reads)

@@ -1,3 +1,6 @@
+using Simulation.Components.Products;
+using Simulation.Components.Stores.Levels;
+using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 
@@ -34,6 +37,38 @@ internal sealed record ServerRules
 
     /// <summary>Whether timeouts use the wall clock, so that a clock jump shortens or extends them.</summary>
     public bool UsesWallClock { get; init; }
+
+    /// <summary>The connection from a backup to its primary, or null if it resumes as soon as a cut ends.</summary>
+    public PeerLink? ReplicationLink { get; init; }
+
+    /// <summary>The connections from a monitor to the servers and the other monitors, or null.</summary>
+    public PeerLink? MonitorLink { get; init; }
+
+    /// <summary>The longest time until a backup follows another primary. The delay is uniform.</summary>
+    public SimDuration FollowDelayMax { get; init; }
+
+    /// <summary>How long a restarted backup serves reads before it replicates.</summary>
+    public SimDuration RestartDelay { get; init; }
+
+    /// <summary>
+    /// How often a primary syncs the writes that wait for no other replica, or null if each waits for its sync.
+    /// </summary>
+    public SimDuration? JournalInterval { get; init; }
+
+    /// <summary>Whether a backup that a failover promotes discards the records that it has not applied.</summary>
+    public bool DiscardsBacklog { get; init; }
+
+    /// <summary>How long a candidate with too few votes waits to try again, or null for a random moment.</summary>
+    public SimDuration? ElectionRetry { get; init; }
+
+    /// <summary>The replicas that serve a read which names none, or null for those of <c>reads</c>.</summary>
+    public ReadFrom? PreferredSource { get; init; }
+
+    /// <summary>Whether any replica serves such a read while the <see cref="PreferredSource"/> is missing.</summary>
+    public bool ReadsFallBack { get; init; }
+
+    /// <inheritdoc cref="ProductCpu.Connections"/>
+    public int? MaxConnections { get; init; }
 
     /// <summary>Returns the time on the clock with which a server measures its timeouts.</summary>
     public SimTime TimeAt(ProcessRef server) =>

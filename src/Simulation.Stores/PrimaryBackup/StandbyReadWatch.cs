@@ -15,7 +15,7 @@ internal sealed class StandbyReadWatch
     private static readonly SimDuration LowLag = 30.Seconds;
 
     private readonly GroupMember _self;
-    private int? _primaryAtLastRead;
+    private bool _hasServedWeakRead;
     private bool _hasLagged;
     private bool _hasServedAfterFailover;
 
@@ -52,15 +52,11 @@ internal sealed class StandbyReadWatch
 
     private void OnWeakRead()
     {
-        int primary = _self.Group.LastPrimary.Index;
-        if (primary != _primaryAtLastRead)
+        if (!_hasServedWeakRead)
         {
-            Record(
-                _primaryAtLastRead is null ? Circumstance.WeakStandbyRead : Circumstance.ReadAcrossFailover
-            );
+            _hasServedWeakRead = true;
+            Record(Circumstance.WeakStandbyRead);
         }
-
-        _primaryAtLastRead = primary;
     }
 
     private int CountCurrentStandbys() =>

@@ -13,7 +13,6 @@ internal sealed class StandbyWatch(GroupMember self, PrimaryTerm term)
 
     /// <summary>The default target lag of the flow control of an RDS Multi-AZ DB cluster.</summary>
     private readonly EarlierEnd _dueAtStandbys = new(2.Minutes);
-    private readonly HashSet<int> _cutOff = [];
 
     /// <summary>Looks at the standbys at a heartbeat of the primary.</summary>
     public void OnHeartbeat()
@@ -38,15 +37,10 @@ internal sealed class StandbyWatch(GroupMember self, PrimaryTerm term)
     {
         if (!Connects(self.Context.Address, standby.Address))
         {
-            _cutOff.Add(standby.Index);
             if (HasRelay(standby))
             {
                 Record(Circumstance.StandbyBehindStandby);
             }
-        }
-        else if (_cutOff.Remove(standby.Index))
-        {
-            Record(Circumstance.StandbyReconnected);
         }
         else if (standby.SyncedEnd < dueEnd)
         {

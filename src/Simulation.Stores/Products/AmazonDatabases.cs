@@ -35,13 +35,12 @@ internal static class AmazonDatabases
             Engines = ["PostgreSQL", "MySQL"],
             Source =
                 "Amazon RDS User Guide, \"Multi-AZ DB instance deployments\" and \"Rebooting a DB instance\"",
-            IsPreset = true,
             Kinds = StoreKeys.SqlKinds,
             Cpu = TypicalCpu.Postgres,
             KeyRules = StoreKeyRules.Sql,
             Promotion = new("aws rds reboot-db-instance --force-failover"),
             Features = StoreFeatures.Postgres,
-            Transactions = StoreTransactions.PostgreSql,
+            Transactions = StoreTransactions.Amazon,
             Refused =
             [
                 new("MultiAZ", "for a Single-AZ instance, remove 'product' and use one node")
@@ -68,7 +67,6 @@ internal static class AmazonDatabases
             [
                 RoutingGaps.Endpoint,
                 StoreGaps.PredicateLocks,
-                StoreGaps.Connections,
                 Conditional(
                     "Read replicas, RDS Proxy, and the replacement of a lost instance.",
                     AmazonGaps.Replacement
@@ -82,7 +80,7 @@ internal static class AmazonDatabases
                         "a Multi-AZ DB instance has exactly one standby: use 'product: rds-multi-az-cluster' for two"
                     )
                     .Concat(
-                        !values.IsPreset && values.Written("primary-backup.reads") == "any"
+                        values.Written("primary-backup.reads") == "any"
                             ?
                             [
                                 (
@@ -121,14 +119,13 @@ internal static class AmazonDatabases
             Provider = CloudProvider.Amazon,
             Engines = ["PostgreSQL", "MySQL"],
             Source = "Amazon RDS User Guide, \"Multi-AZ DB cluster deployments\"",
-            IsPreset = true,
             Kinds = StoreKeys.SqlKinds,
             Cpu = TypicalCpu.Postgres,
             Order = CommitOrders.Postgres,
             KeyRules = StoreKeyRules.Sql,
             Promotion = new("aws rds failover-db-cluster"),
             Features = StoreFeatures.Postgres,
-            Transactions = StoreTransactions.PostgreSql,
+            Transactions = StoreTransactions.Amazon,
             Refused =
             [
                 new(
@@ -155,9 +152,7 @@ internal static class AmazonDatabases
             [
                 RoutingGaps.Endpoint,
                 StoreGaps.PredicateLocks,
-                StoreGaps.Connections,
                 LimitGaps.RdsFlowControl,
-                VisibilityGaps.RestartedReplica,
                 Conditional(
                     "The time that standbys need to apply a backlog, and the replacement of a lost instance.",
                     AmazonGaps.Replacement
@@ -187,13 +182,12 @@ internal static class AmazonDatabases
             Source =
                 "Amazon Aurora User Guide, \"High availability for Amazon Aurora\" and "
                 + "\"Replication with Amazon Aurora\"",
-            IsPreset = true,
             Kinds = StoreKeys.SqlKinds,
             Cpu = TypicalCpu.Unmeasured with { HasRowContention = true },
             KeyRules = StoreKeyRules.Sql,
             Promotion = new("aws rds failover-db-cluster"),
             Features = StoreFeatures.Postgres,
-            Transactions = StoreTransactions.PostgreSql,
+            Transactions = StoreTransactions.Amazon,
             Settings =
             [
                 ModelSetting.CountsByPlace(
@@ -232,13 +226,11 @@ internal static class AmazonDatabases
             [
                 RoutingGaps.Endpoint,
                 StoreGaps.PredicateLocks,
-                StoreGaps.Connections,
                 Conditional(
                     "Aurora recreates a writer that has no reader, typically within 10 minutes. "
                         + "Set the crash's 'for' to that time.",
                     AmazonGaps.Replacement
                 ),
-                AmazonGaps.PageCache,
             ],
             Validate = values => values.CheckReplicas(1, 16, "an Aurora cluster has at most 15 readers"),
             Offer = _ => PrimaryBackupOffer.StandbyReads,
@@ -280,8 +272,12 @@ internal static class AmazonDatabases
             ),
             Promotion = options.Promotion with { RankBy = PromotionRank.Priority },
         };
-        return Expand(values, [], options);
+        return Expand(values, PageCacheKeys(values), options);
     }
+
+    /// <summary>Aurora's page cache is another process, which survives a restart of the database.</summary>
+    public static (string, string)[] PageCacheKeys(ProductValues values) =>
+        values.IsSet("storage") && values.Written("storage") is null ? [("storage.prewarm", "true")] : [];
 
     public static ProductExpansion Expand(
         ProductValues values,

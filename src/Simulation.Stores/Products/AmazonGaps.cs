@@ -34,19 +34,4 @@ internal static class AmazonGaps
                     ? run.Outages.Where(one => one.IsRegionUp).Min(one => (SimTime?)one.Start)
                     : null
         );
-
-    public static ModelGap PageCache { get; } =
-        ModelGap.Conditional(
-            "The page cache that survives a restart of the database.",
-            new(
-                "Aurora's page cache survives a restart of the database process. In the model an instance "
-                    + "restarted with an empty buffer pool.",
-                "Set 'storage.prewarm: true'",
-                GapClaims.Outage,
-                run => run.FirstTimeOf(Circumstance.RestartedCold)
-            )
-            {
-                Names = ["pages-read"],
-            }
-        );
 }

@@ -39,7 +39,7 @@ internal static class AuroraGlobal
             },
             Promotion = new("aws rds failover-global-cluster --allow-data-loss"),
             Features = StoreFeatures.Postgres,
-            Transactions = StoreTransactions.PostgreSql,
+            Transactions = StoreTransactions.Amazon,
             Settings =
             [
                 .. AmazonDatabases.Aurora.Settings,
@@ -100,8 +100,6 @@ internal static class AuroraGlobal
             [
                 RoutingGaps.Endpoint,
                 StoreGaps.PredicateLocks,
-                StoreGaps.Connections,
-                AmazonGaps.PageCache,
                 Conditional(
                     "The time to rebuild the other regions after a failover, and the limit on their number.",
                     RoutingGaps.AuroraRebuild
@@ -135,7 +133,7 @@ internal static class AuroraGlobal
                 Takes = Timing.Between(20.Seconds, 50.Seconds),
             },
         };
-        return AmazonDatabases.Expand(values, [], options) with
+        return AmazonDatabases.Expand(values, AmazonDatabases.PageCacheKeys(values), options) with
         {
             ClientsFailOver = values.Flag(StoreKeyRules.DcFailover.Name),
         };

@@ -68,14 +68,6 @@ internal static class Cassandra
                     CassandraGaps.ShortHintWindow
                 ),
                 Conditional(
-                    "Connections between nodes resume as soon as a partition heals.",
-                    CassandraGaps.Retransmission
-                ),
-                Conditional(
-                    "There is no dynamic snitch, so reads keep going to a replica that stays slow.",
-                    RoutingGaps.CassandraSnitch
-                ),
-                Conditional(
                     "A read replaces every replica that is slower than usual. Cassandra adds one, and none at "
                         + "EACH_QUORUM, so more of its reads time out until gossip detects a failure.",
                     StoreGaps.CassandraEachQuorum
@@ -100,10 +92,9 @@ internal static class Cassandra
                     "A lightweight transaction is not repeated after an unknown outcome. If it gives up before "
                         + "proposing a change, it is refused, whereas Cassandra reports a timeout."
                 ),
-                Conditional(
-                    "All nodes learn of a bootstrap or decommission at once, so it skips Cassandra's 30 s wait for "
-                        + "gossip. It is cancelled if a streaming node goes down, and waits during a partition.",
-                    ShardingGaps.CassandraGossip
+                Approximation(
+                    "A bootstrap or decommission streams after a wait of 30 s, but all nodes learn of it at once. "
+                        + "It is cancelled if a streaming node goes down, and waits during a partition."
                 ),
                 Approximation(
                     "A node whose bootstrap has failed stays a pending replica until it has been silent for 30 s or "
@@ -348,11 +339,17 @@ internal static class Cassandra
         )
         {
             Nodes = Math.Max(3, values.Count(Factor)),
-            Keys = values.IsSet("storage.data")
-                ? [("storage.engine", "lsm"), ("storage.memory", "16GiB")]
-                : [],
+            Keys =
+            [
+                .. values.IsSet("storage.data") ? LsmKeys : [],
+                .. values.IsSet("cpu.read")
+                    ? [("cpu.max-wait", Timing.Text(values.Duration("write_request_timeout"), 1))]
+                    : Array.Empty<(string, string)>(),
+            ],
             ProtocolRules = RulesOf(values),
         };
+
+    private static (string, string)[] LsmKeys => [("storage.engine", "lsm"), ("storage.memory", "16GiB")];
 
     private static QuorumRules RulesOf(ProductValues values) =>
         new()
@@ -360,11 +357,15 @@ internal static class Cassandra
             Keys = StoreKeyRules.Cassandra,
             AbandonsMoves = true,
             HidesHints = true,
+            RanksByLatency = true,
+            RingDelay = 30.Seconds,
             BalancesTokens = true,
             DropsExpired = true,
             Driver = new(values.Flag(DcFailover), GossipSettleTime),
             HintFlushPeriod = values.Flag("hinted_handoff_enabled") ? values.Duration(FlushPeriod) : null,
             GossipSilenceMax = GossipSilenceOf(values),
+            // StorageService.onDead interrupts the connections to a peer.
+            Link = GossipSilenceOf(values) is { } silence ? new(GiveUp: silence, Redial: 2.Seconds) : null,
             ReadTimeout = values.Duration("read_request_timeout"),
             CounterTimeout = values.Duration("counter_write_request_timeout"),
             SerialLevel = SerialLevelOf(values, SerialLevel),

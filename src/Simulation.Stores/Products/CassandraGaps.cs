@@ -39,12 +39,4 @@ internal static class CassandraGaps
                 run.Product!.Duration("max_hint_window") < Cassandra.GossipSilenceOf(run.Product)
                 && run.FirstEvent(QuorumStore.HintDelivered) is not null
         );
-
-    public static GapCondition Retransmission { get; } =
-        Warning(
-            "A partition between Cassandra's nodes healed while requests were failing. The real outage can last up to "
-                + "twice as long, because TCP resumes only at its next retransmission.",
-            "Take the outage as a lower bound",
-            run => run.FirstTimeOf(Circumstance.PartitionHealedDuringOutage) < run.End
-        );
 }

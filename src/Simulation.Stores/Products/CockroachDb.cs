@@ -97,10 +97,6 @@ internal static class CockroachDb
             Assumptions =
             [
                 Approximation(
-                    "The leader renews its lease every 200 ms, with each closed timestamp. The real "
-                        + "interval is 1 s, so real failovers are up to 0.8 s faster."
-                ),
-                Approximation(
                     "The voters outside the primary region are placed in the order of the topology."
                 ),
                 Approximation(
@@ -166,19 +162,26 @@ internal static class CockroachDb
             new RaftOptions
             {
                 HeartbeatInterval = 200.Milliseconds,
-                ElectionTimeoutMin = values.Duration(Support),
+                // The real lease is renewed once a second, and so is up to 0.8 s older than the last heartbeat.
+                ElectionTimeoutMin = SimDuration.Max(
+                    values.Duration(Support) - 800.Milliseconds,
+                    values.Duration(Support) / 2
+                ),
                 ElectionTimeoutMax = values.Duration(Support) + ElectionTimeout,
                 ElectionRetry = ElectionTimeout,
                 Reads = values.RunsTransactions() ? RaftReads.ReadIndex : RaftReads.Lease,
                 ClosedTimestampLag = values.Duration(ClosedLag),
                 InFlightMax = 128,
+                Forward = !values.RunsTransactions(),
                 HandOverOnStop = true,
                 Layout = layout,
             }
         )
         {
             // The loop that sends a store's heartbeats once a second also syncs (storeliveness/support_manager.go).
-            ProtocolRules = new DiskDependence(BlockingSync: 1.Seconds) { SyncsHeartbeats = true },
+            ProtocolRules = new RaftRules(
+                new DiskDependence(BlockingSync: 1.Seconds) { SyncsHeartbeats = true }
+            ),
             Keys = values.RunsTransactions() ? [("isolation", "serializable"), .. DeadlockKeys(values)] : [],
         };
     }

@@ -1,4 +1,5 @@
 using Simulation.Components.Products;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Stores.Products;
 
@@ -45,7 +46,12 @@ internal static class CommitOrders
 
     /// <summary>Since 8.0, only a numeric write concern waits until the members have applied the write.</summary>
     /// <remarks>Source: MongoDB Manual, "Write Concern"; MongoDB's SERVER-85703.</remarks>
-    public static CommitOrder MongoDb { get; } = Etcd with { CountsAppliedCopies = true };
+    public static CommitOrder MongoDb { get; } =
+        Etcd with
+        {
+            CountsAppliedCopies = true,
+            ApplyTime = (1_200.Microseconds, 3_200.Microseconds),
+        };
 
     /// <summary>Returns MySQL's order with a component's workers, or null if no replica waits for syncs.</summary>
     public static CommitOrder? MySqlWith(ProductValues values) =>

@@ -21,8 +21,6 @@ internal static class Etcd
             Version = "3.6",
             Engines = ["etcd"],
             Source = "etcd documentation, \"Tuning\", \"Failure modes\" and \"Configuration options\"",
-            Measured = "real etcd with 3 and 5 members; see results/validation/agreement.md",
-            IsPreset = true,
             Kinds = ["kv-store", "database"],
             Cpu = TypicalCpu.Etcd,
             Order = CommitOrders.Etcd,
@@ -77,7 +75,7 @@ internal static class Etcd
                 {
                     Default = "false",
                 },
-                new("snapshot-catchup-entries", "write 'raft: {snapshot-keep: N}'"),
+                new("snapshot-catchup-entries", "write 'raft: {snapshot-keep: N}'") { Default = "5000" },
                 new("unsafe-no-fsync", "every entry is synced before it is acknowledged")
                 {
                     Default = "false",
@@ -149,6 +147,7 @@ internal static class Etcd
                 HeartbeatInterval = values.Duration("heartbeat-interval"),
                 ElectionTimeoutMin = values.Duration("election-timeout"),
                 ElectionTimeoutMax = values.Duration("election-timeout") * 2,
+                SnapshotKeep = 5_000,
                 PreVote = values.Flag("pre-vote"),
                 SnapshotAfter = values.Count("snapshot-count"),
                 Reads = values.Flag("serializable") ? RaftReads.Local : RaftReads.FollowerReadIndex,
@@ -158,6 +157,13 @@ internal static class Etcd
         )
         {
             // One loop in etcdserver/raft.go ticks, sends and syncs. The wait for a faster sync is left out.
-            ProtocolRules = new DiskDependence(BlockingSync: 10.Milliseconds),
+            ProtocolRules = new RaftRules(new DiskDependence(BlockingSync: 10.Milliseconds))
+            {
+                // See ConnReadTimeout and PeerDialTimeout.
+                Link = new(GiveUp: 5.Seconds, Redial: 1.Seconds + values.Duration("election-timeout"))
+                {
+                    IdleMax = values.Duration("heartbeat-interval"),
+                },
+            },
         };
 }

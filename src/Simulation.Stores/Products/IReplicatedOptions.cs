@@ -12,7 +12,7 @@ internal interface IReplicatedOptions
     GroupSettings GroupSettings { get; }
 }
 
-/// <summary>A replica group's protocol, with all presets and shorthands expanded.</summary>
+/// <summary>A replica group's protocol, with all shorthands expanded.</summary>
 internal sealed record GroupSettings(
     string Protocol,
     PrimaryBackupOptions PrimaryBackup,

@@ -79,7 +79,7 @@ internal static class LimitGaps
             "A MongoDB replica set has at most 7 voters. In the model, all of its members voted.",
             "Set 'votes' and 'priority' to 0 for the others",
             run =>
-                run is { OwnNodeCount: > MongoVotersMax, Product: { IsPreset: false } product }
+                run is { OwnNodeCount: > MongoVotersMax, Product: { } product }
                 && (product.WrittenCount("shards") ?? 1) == 1
                 && !Array.Exists(["votes", "replication.factor", "replicas"], product.IsSet)
         );

@@ -13,7 +13,6 @@ namespace Simulation.Stores.Products;
 /// <summary>A MongoDB replica set.</summary>
 internal static class MongoDb
 {
-    private const string ReadsFromSecondary = "remove it, and write 'reads: {from: replica}' on the workload";
     private const string Witnesses = "primary-backup.witnesses";
 
     /// <summary>The server adds up to 15% to the election timeout (electionTimeoutOffsetLimitFraction).</summary>
@@ -33,8 +32,6 @@ internal static class MongoDb
             Source =
                 "MongoDB Manual, \"Replica Set Elections\", \"Self-Managed Replica Set Configuration\" and "
                 + "\"Default MongoDB Read Concerns/Write Concerns\"",
-            Measured = "a real MongoDB replica set; see results/validation/agreement.md",
-            IsPreset = true,
             Kinds = ["kv-store", "database"],
             Cpu = TypicalCpu.Mongo,
             Order = CommitOrders.MongoDb,
@@ -57,10 +54,7 @@ internal static class MongoDb
                     "A candidate copies the most advanced log before the election, and a member that hears the primary "
                         + "refuses its vote. MongoDB catches up after the election, and can grant that vote."
                 ),
-                Conditional(
-                    "With w: 1, a write is journaled before it is acknowledged.",
-                    StoreGaps.MongoJournal
-                ),
+                Approximation("A write that waits for other members is always journaled, as with j: true."),
                 Conditional(
                     "After add-shard, the balancer moves ranges until the shards' preloaded data differs by less "
                         + "than 384 MiB. If it would move nothing, the shards are evened out instead.",
@@ -77,7 +71,6 @@ internal static class MongoDb
                 DiskGaps.StalledLeader,
                 MongoReadGaps.CommittedReads,
                 RoutingGaps.MongoChaining,
-                VisibilityGaps.RestartedReplica,
                 LimitGaps.MongoFlowControl,
                 Approximation(
                     "The driver's own retry of a write; a workload's retry is applied once, like a retryable write. "
@@ -89,7 +82,7 @@ internal static class MongoDb
                     LimitGaps.MongoVoters
                 ),
                 Approximation(
-                    "'failover: mongodb' and transactions across shards have the published election time only. They "
+                    "'protocol: raft' and transactions across shards have the published election time only. They "
                         + "leave out the catch-up phase and the secondaries' calls to the old primary, which "
                         + "can triple the outage if the old primary's machine or network is down."
                 ),
@@ -131,17 +124,13 @@ internal static class MongoDb
             Choice(
                 "readPreference",
                 "primary",
-                "Whether only the primary serves reads, or any member.",
+                "The members that serve reads. A preference falls back on the others while it has none.",
                 "primary",
+                "primaryPreferred",
+                "secondary",
+                "secondaryPreferred",
                 "nearest"
-            ) with
-            {
-                RefusedValues =
-                [
-                    ("secondary", ReadsFromSecondary),
-                    ("secondaryPreferred", ReadsFromSecondary),
-                ],
-            },
+            ),
             Duration(
                 "electionTimeoutMillis",
                 "10000",
@@ -172,6 +161,11 @@ internal static class MongoDb
                 "-1",
                 "0"
             ),
+            Flag(
+                "j",
+                "false",
+                "Whether a write with w: 1 waits for the journal, which is otherwise synced every 100 ms."
+            ),
             Places("arbiterOnly", "The members that vote but hold no data."),
             CountsByPlace(
                 "priority",
@@ -192,12 +186,10 @@ internal static class MongoDb
         [
             new("writeConcern", "write 'w: majority' or 'w: 1'"),
             new("wtimeout", "a write waits for as long as its client does") { Default = "0" },
-            new("j", "every write is journaled before it is acknowledged")
-            {
-                Default = "true",
-                IsKept = true,
-            },
-            new("writeConcernMajorityJournalDefault", "every write is journaled before it is acknowledged")
+            new(
+                "writeConcernMajorityJournalDefault",
+                "a majority write is journaled before it is acknowledged"
+            )
             {
                 Default = "true",
             },
@@ -260,7 +252,7 @@ internal static class MongoDb
             );
         }
 
-        if (!values.IsPreset && !values.IsSet("votes") && values.WrittenCount("replication.factor") > 7)
+        if (!values.IsSet("votes") && values.WrittenCount("replication.factor") > 7)
         {
             yield return (
                 "replication.factor",
@@ -308,8 +300,7 @@ internal static class MongoDb
             Promotion = new PromotionOptions
             {
                 CatchUp = catchesUp,
-                WaitsForMembers =
-                    catchesUp && !values.IsPreset ? values.Duration("heartbeatTimeoutSecs") : null,
+                WaitsForMembers = catchesUp ? values.Duration("heartbeatTimeoutSecs") : null,
             },
             // A member with a higher priority calls an election after one election timeout (priority takeover).
             FailBack = members.Any(member => member.Priority > 1)
@@ -323,18 +314,33 @@ internal static class MongoDb
         };
         return new(
             PrimaryBackupStore.Name,
-            values.Choice("readPreference") == "nearest" ? options with { Reads = ReadSource.Any } : options
+            values.Choice("readPreference") is "primary" or "primaryPreferred"
+                ? options
+                : options with
+                {
+                    Reads = ReadSource.Any,
+                }
         )
         {
             Keys = values.DirectRoutingKey(),
-            ProtocolRules = new ServerRules
-            {
-                WaitsForOldSource = !values.IsPreset,
-                VotesAfterRestart = !values.IsPreset,
-                UsesWallClock = true,
-            },
+            ProtocolRules = RulesOf(values),
         };
     }
+
+    private static ServerRules RulesOf(ProductValues values) =>
+        new()
+        {
+            WaitsForOldSource = true,
+            VotesAfterRestart = true,
+            UsesWallClock = true,
+            JournalInterval = values.Flag("j") ? null : 100.Milliseconds,
+            // Fitted to one recording.
+            RestartDelay = 400.Milliseconds,
+            PreferredSource = values.Choice("readPreference") is "secondary" or "secondaryPreferred"
+                ? ReadFrom.Replica
+                : null,
+            ReadsFallBack = values.Choice("readPreference") is "primaryPreferred" or "secondaryPreferred",
+        };
 
     private static RaftOptions RaftOptionsOf(SimDuration heartbeat, SimDuration timeout) =>
         new()
@@ -345,12 +351,9 @@ internal static class MongoDb
             HandOverOnStop = true,
         };
 
-    /// <summary>
-    /// Tests for majority writes that only Raft can run: transactions across shards, and the released preset, whose
-    /// keys, events and roles are Raft's.
-    /// </summary>
+    /// <summary>Tests for majority writes on Raft, which transactions across shards need.</summary>
     private static bool RunsOnRaft(ProductValues values) =>
-        (values.IsPreset || (IsSharded(values) && values.IsSet("isolation")))
+        (NamesRaft(values) || (IsSharded(values) && values.IsSet("isolation")))
         && values.WrittenMode() is null
         && (!values.IsSet(Witnesses) || NamesRaft(values))
         && !values.IsSet("primary")
@@ -358,8 +361,7 @@ internal static class MongoDb
         && values.Choice("w") == "majority";
 
     private static bool NamesRaft(ProductValues values) =>
-        Array.Exists(["raft", "consistency", "replication.consistency"], values.IsSet)
-        || (values.Written("protocol") ?? values.Written("replication.protocol")) == "raft";
+        (values.Written("protocol") ?? values.Written("replication.protocol")) == "raft";
 
     private static bool IsSharded(ProductValues values) =>
         (values.Written("shards") ?? "1") != "1"

@@ -13,7 +13,7 @@ namespace Simulation.Stores.Products;
 /// </summary>
 internal static class MongoReadGaps
 {
-    private const string Cause = "With 'isolation' or 'failover: mongodb', the model's";
+    private const string Cause = "With 'isolation' or 'protocol: raft', the model's";
     private const string Remedy = "To test single reads, write 'product: mongodb' without 'isolation'";
     private const string LateSecondaries =
         $"By default, a MongoDB secondary returns a write as soon as it has it. {Cause} secondaries waited for "
@@ -23,7 +23,7 @@ internal static class MongoReadGaps
 
     public static ModelGap CommittedReads { get; } =
         ModelGap.Conditional(
-            "The level local with 'isolation', or with 'failover: mongodb' on Raft. Their reads return only "
+            "The level local with 'isolation', or with 'protocol: raft'. Their reads return only "
                 + "committed writes.",
             new GapCondition(
                 $"By default, a MongoDB primary returns writes that are rolled back if it is replaced. {Cause} "
@@ -36,7 +36,7 @@ internal static class MongoReadGaps
                 Affects = HasDefaultReads,
             },
             new GapCondition(
-                "By default, a MongoDB secondary returns what it has, which can be stale. With 'failover: mongodb', "
+                "By default, a MongoDB secondary returns what it has, which can be stale. With 'protocol: raft', "
                     + "the model's secondaries first caught up with the primary.",
                 "Write 'product: mongodb', or set 'reads.level: local'",
                 GapClaims.MonotonicReads,

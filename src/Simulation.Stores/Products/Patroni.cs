@@ -1,4 +1,5 @@
 using Simulation.Components.Products;
+using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 using Simulation.Stores.PrimaryBackup;
 using static Simulation.Components.Products.ModelGap;
@@ -9,6 +10,9 @@ namespace Simulation.Stores.Products;
 /// <summary>PostgreSQL under Patroni.</summary>
 internal static class Patroni
 {
+    /// <summary>A standby gives up after <c>wal_receiver_timeout</c>, and a dial ends at Linux's limit.</summary>
+    private static readonly PeerLink Streaming = new(GiveUp: 60.Seconds, Redial: 131.Seconds);
+
     public static ProductModel Model { get; } =
         new(
             "patroni",
@@ -22,8 +26,6 @@ internal static class Patroni
             Source =
                 "Patroni documentation, \"Dynamic Configuration Settings\", \"Replication modes\", \"DCS Failsafe "
                 + "Mode\" and the tags in \"YAML Configuration Settings\"",
-            Measured = "real Patroni with etcd and PostgreSQL; see results/validation/agreement.md",
-            IsPreset = true,
             Kinds = StoreKeys.SqlKinds,
             Cpu = TypicalCpu.Postgres,
             Order = CommitOrders.Postgres,
@@ -69,7 +71,6 @@ internal static class Patroni
                 Unreachable("Cascading replication and replication slots."),
                 RoutingGaps.PatroniWatchdog,
                 VisibilityGaps.RestartedPatroniStandby,
-                VisibilityGaps.PatroniFollowing,
                 StoreGaps.PredicateLocks,
                 StoreGaps.Connections,
             ],
@@ -130,6 +131,7 @@ internal static class Patroni
                 "false",
                 "Whether the primary continues without the DCS while all standbys respond."
             ),
+            StoreKeys.MaxConnections,
             Places("nofailover", "The members that are never promoted."),
             Places("nosync", "The members that are never synchronous standbys."),
             CountsByPlace(
@@ -254,7 +256,15 @@ internal static class Patroni
         )
         {
             Nodes = 2,
-            ProtocolRules = new ServerRules { TimesEachRenewal = isLeased, DrawsSyncBackups = true },
+            ProtocolRules = new ServerRules
+            {
+                TimesEachRenewal = isLeased,
+                DrawsSyncBackups = true,
+                UsesWallClock = true,
+                ReplicationLink = Streaming,
+                FollowDelayMax = loop,
+                MaxConnections = values.ConnectionLimit(),
+            },
             Keys = values.PostgresKeys(),
         };
     }

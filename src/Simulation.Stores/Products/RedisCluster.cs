@@ -104,7 +104,6 @@ internal static class RedisCluster
                     StoreGaps.RedisReplicaMigration
                 ),
                 Unreachable("Hash tags, multi-key commands and data types other than single values."),
-                VisibilityGaps.RedisReconnection,
                 RoutingGaps.ResumedClusterMaster,
             ],
             Validate = values =>
@@ -158,7 +157,12 @@ internal static class RedisCluster
         return new(PrimaryBackupStore.Name, options)
         {
             Nodes = shards * replicas,
-            ProtocolRules = RedisServer.Rules,
+            // See clusterCron and clusterHandleSlaveFailover.
+            ProtocolRules = RedisServer.Rules with
+            {
+                ElectionRetry = timeout * 4,
+                MonitorLink = new(GiveUp: timeout / 2, Redial: timeout) { IdleMax = timeout / 2 },
+            },
             Keys = [("shards", $"{shards}"), ("routing", "client"), .. values.FactorKey(replicas)],
         };
     }

@@ -22,8 +22,6 @@ internal static class RedisSentinel
             Engines = ["Redis"],
             Source =
                 "Redis documentation, \"High availability with Redis Sentinel\", sentinel.conf and redis.conf",
-            Measured = "real Redis with three Sentinels; see results/validation/agreement.md",
-            IsPreset = true,
             Kinds = ["kv-store", "database"],
             Cpu = TypicalCpu.Redis,
             Order = CommitOrders.Redis,
@@ -98,11 +96,7 @@ internal static class RedisSentinel
                     StoreGaps.SentinelFailover
                 ),
             ],
-            LeftOut =
-            [
-                Approximation("Scripts, and data types other than single values."),
-                VisibilityGaps.RedisReconnection,
-            ],
+            LeftOut = [Approximation("Scripts, and data types other than single values.")],
             Offer = _ => RedisServer.Offer,
             Expand = Expand,
         };
@@ -142,7 +136,15 @@ internal static class RedisSentinel
         )
         {
             Keys = values.DirectRoutingKey(),
-            ProtocolRules = RedisServer.Rules with { FailoverTimeout = values.Duration("failover-timeout") },
+            ProtocolRules = RedisServer.Rules with
+            {
+                FailoverTimeout = values.Duration("failover-timeout"),
+                // See sentinelCheckSubjectivelyDown and SENTINEL_MIN_LINK_RECONNECT_PERIOD.
+                MonitorLink = new(GiveUp: downAfter / 2, Redial: 15.Seconds)
+                {
+                    IdleMax = Timing.Fraction(downAfter, 1, max: 1.Seconds),
+                },
+            },
         };
     }
 }

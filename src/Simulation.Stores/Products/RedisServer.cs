@@ -20,12 +20,13 @@ internal static class RedisServer
     /// <summary>How often Linux syncs a file by itself, according to redis.conf.</summary>
     private static readonly SimDuration KernelSyncInterval = 30.Seconds;
 
-    /// <summary>The rules with the default of <c>repl-diskless-sync-delay</c>.</summary>
+    /// <summary>The rules with the defaults of <c>repl-diskless-sync-delay</c> and <c>repl-timeout</c>.</summary>
     public static ServerRules Rules { get; } =
         new()
         {
             FullSyncDelay = 5.Seconds,
             CountsOnlyConnected = true,
+            ReplicationLink = new(GiveUp: 60.Seconds, Redial: 60.Seconds),
             UsesWallClock = true,
         };
 
@@ -92,10 +93,7 @@ internal static class RedisServer
             {
                 Default = "5",
             },
-            new("repl-timeout", "a replica resumes as soon as it reaches its master again")
-            {
-                Default = "60",
-            },
+            new("repl-timeout", "a replica gives up a silent connection after 60 s") { Default = "60" },
             new("repl-ping-replica-period", "the master's pings are not separate from its heartbeats")
             {
                 Default = "10",
@@ -113,12 +111,7 @@ internal static class RedisServer
     {
         SimDuration maxLag = values.Duration("min-replicas-max-lag");
         SimDuration shutdown = values.Duration("shutdown-timeout");
-
-        // With 'failover', min-replicas-max-lag alone turns the check on.
-        int minReplicas =
-            values.IsPreset && values.IsSet("min-replicas-max-lag") && !values.IsSet("min-replicas-to-write")
-                ? 1
-                : values.Count("min-replicas-to-write");
+        int minReplicas = values.Count("min-replicas-to-write");
         return PersistenceOptions(values) with
         {
             KeepsRole = true,

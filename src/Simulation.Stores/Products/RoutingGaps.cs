@@ -1,5 +1,4 @@
 using Simulation.Components.Products;
-using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -17,7 +16,7 @@ internal static class RoutingGaps
     /// <summary>Source: CockroachDB, <c>kv.dist_sender.proxy.enabled</c>, which is on since version 24.1.</summary>
     public static ModelGap CockroachProxy { get; } =
         ModelGap.Conditional(
-            "Requests through a follower, if only the path to the leaseholder is cut.",
+            "With 'isolation', requests between nodes through a follower, if only the path to the leaseholder is cut.",
             new GapCondition(
                 "CockroachDB sends a request through a follower if it cannot reach the leaseholder. In the model, "
                     + "such requests failed.",
@@ -125,17 +124,6 @@ internal static class RoutingGaps
                 && HasLateDemotion(run)
         );
 
-    public static GapCondition CassandraSnitch { get; } =
-        Warning(
-            "Cassandra's dynamic snitch moves reads away from a slow replica. In the model they kept going to it.",
-            "Take the latency of reads as an upper bound",
-            run =>
-                run.UnevenFaults.Any(fault =>
-                    SlowsReplies(fault.Kind)
-                    && run.Workloads.Any(one => ChoosesReplicasIn(run, one, fault.Region))
-                )
-        );
-
     public static GapCondition SpannerStaleness { get; } =
         Warning(
             "The model's followers serve a read with a max-staleness of 1s without contacting the leader. Spanner "
@@ -154,34 +142,6 @@ internal static class RoutingGaps
             "Read from the primary after a failover",
             run => run.Met(Circumstance.RemoteReadAfterFailover)
         );
-
-    /// <summary>Every gray failure degrades a node that stays up. The other classes also have outages.</summary>
-    private static bool SlowsReplies(FaultKind kind) =>
-        kind.Class == FaultClass.Gray
-        || kind == AddedLatency.Kind
-        || kind == SlowCpu.Kind
-        || kind == SlowService.Kind
-        || kind == Brownout.Kind;
-
-    /// <summary>Returns whether a workload's reads may use some of a region's replicas, and leave out others.</summary>
-    private static bool ChoosesReplicasIn(ComponentRun run, WorkloadRun workload, string region)
-    {
-        if (!workload.HasReads || StoreGaps.ReadsAllReplicas(run, workload))
-        {
-            return false;
-        }
-
-        OperationLevel level = workload.ReadLevel ?? StoreGaps.SettingsOf(run).Quorum.DefaultReadLevel;
-        bool staysInRegion = level.Kind is LevelKind.LocalOne or LevelKind.LocalMajority;
-
-        // A service, or a client without a datacenter in its own region, may use any of them.
-        return !staysInRegion
-            || !workload.IsDirect
-            || workload.Requests.Any(one =>
-                one.IsRead
-                && (one.Region == region || !run.Regions.Contains(one.Region, StringComparer.Ordinal))
-            );
-    }
 
     private static bool IsPromotion(Happening happening) =>
         happening.Name

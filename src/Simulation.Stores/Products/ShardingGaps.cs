@@ -37,18 +37,6 @@ internal static class ShardingGaps
             Names = ["freeze-time"],
         };
 
-    public static GapCondition CassandraGossip { get; } =
-        new(
-            "Cassandra waits at least 30 s for gossip before it streams. In the model, all nodes learn of a "
-                + "ring change at once.",
-            "Add 30 s to the time of each move",
-            GapClaims.UpperBounds,
-            run => run.FirstEvent("resharding-begun")
-        )
-        {
-            Names = ["move-time"],
-        };
-
     public static GapCondition SlowedCommands { get; } =
         new(
             "redis-cli makes several round trips for each slot, so a slower network delays a move in "

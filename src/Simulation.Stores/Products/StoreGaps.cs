@@ -35,8 +35,7 @@ internal static class StoreGaps
                 "Read from the primary, or use 'isolation: repeatable-read'",
                 GapClaims.GoodService,
                 run =>
-                    run.Product is { IsPreset: false } product
-                    && product.Written("isolation") == "serializable"
+                    run.Product is { } product && product.Written("isolation") == "serializable"
                         ? run.FirstTimeOf(Circumstance.StandbyRead)
                         : null
             )
@@ -79,16 +78,6 @@ internal static class StoreGaps
             "Remove the move-leaders fault",
             GapClaims.Durability,
             run => FirstFault(run, kind => kind.Name == "move-leaders")
-        );
-
-    public static GapCondition MongoJournal { get; } =
-        new(
-            "With w: 1, a MongoDB primary that restarts after a crash loses the writes that it had not journaled. "
-                + "The model keeps them.",
-            "Write 'w: majority'",
-            GapClaims.Durability,
-            // The only accepted value of j is true.
-            run => !run.Product!.IsSet("j") && HasWriteConcernOne(run) ? CrashWithLog(run) : null
         );
 
     public static GapCondition VitessBuffering { get; } =
@@ -252,14 +241,6 @@ internal static class StoreGaps
             select (SimTime?)next.Start
         ).Min();
     }
-
-    private static SimTime? CrashWithLog(ComponentRun run) =>
-        SettingsOf(run).PrimaryBackup.Persistence == Persistence.None
-            ? null
-            : PrimaryRestarts(run, cause =>
-                    cause != Wipe.Kind && cause != Restart.Kind && cause != RollingRestart.Kind
-                )
-                .Min();
 
     private static IEnumerable<SimTime?> PrimaryRestarts(ComponentRun run, Func<FaultKind, bool> isCause) =>
         run

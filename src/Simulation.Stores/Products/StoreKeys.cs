@@ -15,6 +15,19 @@ internal static class StoreKeys
     /// <summary>The kinds of a SQL database, which runs transactions unless it is a kv-store.</summary>
     public static IReadOnlyList<string> SqlKinds { get; } = ["database", "kv-store"];
 
+    /// <summary>The connection limit of PostgreSQL and MySQL.</summary>
+    public static ModelSetting MaxConnections { get; } =
+        ModelSetting.Count(
+            "max_connections",
+            "0",
+            "The number of requests that a server with 'cpu' runs or queues. It refuses further ones. With 0, "
+                + "they wait, as they do in an application's pool."
+        );
+
+    /// <summary>Returns the value of <see cref="MaxConnections"/>, or null if it limits nothing.</summary>
+    public static int? ConnectionLimit(this ProductValues values) =>
+        values.IsSet("cpu") && values.Count(MaxConnections.Name) is > 0 and int count ? count : null;
+
     /// <summary>Returns the replication mode that the component's generic keys select, or null.</summary>
     public static ReplicationMode? WrittenMode(this ProductValues values) =>
         ParseMode(values.Written("replication.mode")) ?? ParseMode(values.Written("primary-backup.mode"));
@@ -25,7 +38,7 @@ internal static class StoreKeys
 
     /// <summary>Returns the keys that make an unsharded database run transactions with deadlock detection.</summary>
     public static (string, string)[] TransactionKeys(this ProductValues values, TransactionRules rules) =>
-        values is { IsPreset: false, Kind: "database" }
+        values.Kind == "database"
         && values.Written("isolation") != "none"
         && (values.Written("shards") ?? "1") == "1"
             ? [("isolation", rules.Levels[0].Name), ("deadlock", "detect")]
@@ -52,7 +65,7 @@ internal static class StoreKeys
 
     /// <summary>Returns the key that makes clients of one replica set reach its primary without a proxy.</summary>
     public static (string, string)[] DirectRoutingKey(this ProductValues values) =>
-        values is { IsPreset: false, Kind: "database" }
+        values.Kind == "database"
         && values.Written("isolation") is null or "none" or "off"
         && values.Written("shards") is null or "1"
         && !values.IsSet("primary")
@@ -61,7 +74,7 @@ internal static class StoreKeys
 
     /// <summary>Returns the key that fixes the number of replicas, unless 'replicas' lists them.</summary>
     public static (string, string)[] FactorKey(this ProductValues values, int replicas) =>
-        values.IsPreset || values.IsSet("primary") ? [] : [("replication.factor", $"{replicas}")];
+        values.IsSet("primary") ? [] : [("replication.factor", $"{replicas}")];
 
     /// <summary>Returns the error for a number of replicas that the product does not offer, or nothing.</summary>
     public static IEnumerable<(string Key, string Message)> CheckReplicas(
@@ -74,7 +87,7 @@ internal static class StoreKeys
         (string key, int? count) = values.IsSet("replicas")
             ? ("replicas", values.WrittenList("replicas").Count + 1)
             : ("replication.factor", values.WrittenCount("replication.factor"));
-        return !values.IsPreset && (count < min || count > max) ? [(key, reason)] : [];
+        return count < min || count > max ? [(key, reason)] : [];
     }
 
     /// <summary>Returns the members for a setting in which the lowest number is promoted first.</summary>

@@ -25,5 +25,6 @@ internal static class StoreModels
         yield return Spanner.Model;
         yield return DynamoDb.Model;
         yield return Cassandra.Model;
+        yield return KubernetesEviction.Model;
     }
 }

@@ -55,6 +55,10 @@ internal static class StoreTransactions
             DetectsGlobalDeadlocks = true,
         };
 
+    /// <summary>Keepalives start after 300 s, and two probes follow 30 s apart.</summary>
+    /// <remarks>Source: RDS User Guide, "Dead connection handling in PostgreSQL".</remarks>
+    public static TransactionRules Amazon { get; } = PostgreSql with { KeepAliveTimeout = 360.Seconds };
+
     /// <summary>InnoDB, with the defaults of innodb_lock_wait_timeout and wait_timeout.</summary>
     public static TransactionRules MySql { get; } =
         new([

@@ -68,7 +68,11 @@ internal static class TypicalCpu
                 : null,
     };
 
-    public static readonly ProductCpu Etcd = Measured(179_000, 117_000, "etcd 3.4");
+    /// <summary>The limit is <c>maxGapBetweenApplyAndCommitIndex</c>.</summary>
+    public static readonly ProductCpu Etcd = Measured(179_000, 117_000, "etcd 3.4") with
+    {
+        Limits = new(MaxWait: null, Length: 5_000),
+    };
 
     public static readonly ProductCpu Unmeasured = new();
 
@@ -78,12 +82,6 @@ internal static class TypicalCpu
             "this service limits throughput with a quota of request units: "
             + "remove 'cpu', and write 'kind: database' with 'capacity'",
     };
-
-    /// <summary>Returns what is known about the CPU of a product or failover preset.</summary>
-    public static ProductCpu Of(string? product) =>
-        product is null
-            ? Unmeasured
-            : StoreModels.All().FirstOrDefault(one => one.Name == product)?.Cpu ?? Unmeasured;
 
     private static ProductCpu Measured(long readNanoseconds, long writeNanoseconds, string server) =>
         new()

@@ -10,39 +10,18 @@ namespace Simulation.Stores.Products;
 /// <summary>The conditions under which the reads of a real product could have returned other data.</summary>
 internal static class VisibilityGaps
 {
-    private const string OpensBeforeCatchingUp =
-        "A restarted replica accepts reads before it replicates again, so they can miss every write of its downtime, "
-        + "and a client's reads can go back. In the model it caught up as soon as it reached the primary.";
-
     /// <summary>The age above which an assumed lag no longer explains a stale read.</summary>
     private static readonly SimDuration LagMax = 2.Seconds;
 
-    public static ModelGap RedisReconnection { get; } =
-        ModelGap.Conditional(
-            "The time that a replica needs to resume after a partition.",
-            Warning(
-                "After a partition, a Redis replica resumes only at its next TCP retransmission, or with a full copy "
-                    + "if it has missed more than repl-backlog-size. In the model it caught up at once.",
-                "Lengthen the partition to see the effect on its reads",
-                run => run.Met(Circumstance.StandbyReconnected) && run.Met(Circumstance.StandbyRead)
-            )
-        );
-
-    public static ModelGap RestartedReplica { get; } = AfterRestart(OpensBeforeCatchingUp);
-
     public static ModelGap RestartedPatroniStandby { get; } =
-        AfterRestart(
-            $"{OpensBeforeCatchingUp} Patroni also starts no standby while it cannot reach its DCS."
-        );
-
-    public static ModelGap PatroniFollowing { get; } =
         ModelGap.Conditional(
-            "The time that the other standbys need to follow a new primary.",
+            "Patroni starts no standby while it cannot reach its DCS.",
             Warning(
-                "After a failover, Patroni points each other standby at the new primary only in its next loop, so its "
-                    + "reads are stale for some seconds. In the model it followed at once.",
-                "Add loop_wait to the staleness after a failover",
-                run => run.Met(Circumstance.ReadAcrossFailover)
+                "Patroni starts no standby while it cannot reach its DCS. In the model, such a standby served reads.",
+                "Restart the standby after the partition",
+                run =>
+                    run.Met(Circumstance.StandbyRestartedWithoutArbiter)
+                    && run.Met(Circumstance.WeakStandbyRead)
             )
         );
 
@@ -113,14 +92,6 @@ internal static class VisibilityGaps
             IsSame(OptionsOf(run).Lag, AmazonDatabases.ReaderLag)
             && run.Met(Circumstance.StandbyRead)
             && StaleAgesOf(run).Any(age => age <= LagMax)
-        );
-
-    private static ModelGap AfterRestart(string reason) =>
-        ModelGap.Conditional(
-            "The time between a replica's restart, its first read and its catching up.",
-            Warning(reason, "Keep reads away from a restarted replica until it has caught up", run =>
-                run.Met(Circumstance.StandbyRestarted) && run.Met(Circumstance.WeakStandbyRead)
-            )
         );
 
     private static GapCondition AssumedLag(string lag, string key, Func<ComponentRun, bool> isMet) =>

@@ -89,6 +89,6 @@ internal abstract class ProtocolDefinition<TSettings>
 
     /// <summary>Returns the conditions under which keys of the protocol's sections have an effect.</summary>
     /// <param name="written">The settings as the scenario gives them.</param>
-    /// <param name="effective">The settings after presets and shorthands are applied.</param>
+    /// <param name="effective">The settings after shorthands are applied.</param>
     public virtual IEnumerable<OptionCondition> Conditions(TSettings written, TSettings effective) => [];
 }

@@ -33,7 +33,7 @@ internal sealed class CounterWrites(QuorumCoordinator coordinator, VersionStore 
     {
         if (!Peers.CanWrite(request))
         {
-            reply(Peers.RefuseAsUnavailable(request));
+            reply(KvReply.Refused(request.Operation, KvReply.Unavailable));
             return;
         }
 

@@ -1,4 +1,3 @@
-using Simulation.Components.Products;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -21,8 +20,6 @@ internal sealed class GossipDetector
 
     /// <summary>The time from which each silent peer counts as down. Null for a peer that is heard.</summary>
     private readonly SimTime?[] _downAt;
-    private int _cutLinkCount;
-    private bool _hasFailedDuringCut;
 
     /// <summary>Starts the detector of a running node. A peer that it cannot reach now is already down.</summary>
     public GossipDetector(
@@ -57,20 +54,8 @@ internal sealed class GossipDetector
         return _downAt[peer] <= Now ? Now - _downAt[peer] : null;
     }
 
-    /// <summary>Records that this node has failed a request for lack of replicas.</summary>
-    public void OnRequestFailed() => _hasFailedDuringCut |= _cutLinkCount > 0;
-
     private void ObserveAll()
     {
-        int cutLinkCount = _peers.Count(peer => !Network.Connects(Address, peer));
-        if (cutLinkCount < _cutLinkCount && _hasFailedDuringCut)
-        {
-            CircumstanceLog.Record(Address, Circumstance.PartitionHealedDuringOutage);
-        }
-
-        _cutLinkCount = cutLinkCount;
-        _hasFailedDuringCut &= cutLinkCount > 0;
-
         // A paused node does not count its own pause as the silence of its peers.
         for (int peer = 0; Address.IsUp && peer < _peers.Count; peer++)
         {

@@ -49,7 +49,7 @@ internal sealed class LightweightTransaction(
         ChooseAcceptors();
         if (!_rule.IsMetBy(_acceptors))
         {
-            reply(Peers.RefuseAsUnavailable(request));
+            reply(KvReply.Refused(request.Operation, KvReply.Unavailable));
         }
         else if (Context.Address.Node.Clock.Monotonic - _startedAt >= coordinator.Rules.ContentionTimeout)
         {
@@ -237,11 +237,7 @@ internal sealed class LightweightTransaction(
             .Set(new SimDuration(Context.Random.NextBelow(BackoffMax.Nanoseconds)));
     }
 
-    private void RefuseAfterTimeout()
-    {
-        Peers.Detector?.OnRequestFailed();
-        Refuse(QuorumCoordinator.TimedOut);
-    }
+    private void RefuseAfterTimeout() => Refuse(QuorumCoordinator.TimedOut);
 
     private void Refuse(string reason) => reply(KvReply.Refused(request.Operation, reason));
 }

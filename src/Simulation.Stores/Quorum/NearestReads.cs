@@ -6,22 +6,18 @@ using Simulation.Kernel.Time;
 namespace Simulation.Stores.Quorum;
 
 /// <summary>Sends each read to the nearest quorum, and to further replicas if a reply is later than usual.</summary>
-/// <remarks>
-/// Cassandra's speculative retry waits for the 99th percentile of its read latency. This class approximates that
-/// with each replica's smoothed round trip plus four deviations, like TCP's retransmission timer.
-/// </remarks>
 internal sealed class NearestReads
 {
-    private static readonly SimDuration MarginMin = 1.Milliseconds;
-
     private readonly IProcessContext _context;
     private readonly QuorumPeers _peers;
     private readonly int[] _rankOf;
-    private readonly (long MeanNanoseconds, long DeviationNanoseconds)[] _roundTrips;
+    private readonly SimDuration[] _roundTrips;
+    private readonly SpeculationThreshold _threshold = new();
+    private readonly DynamicSnitch? _snitch;
     private readonly PriorityQueue<QuorumRequest, (SimTime Due, long Id)> _waiting = new();
     private readonly ProcessTimer _timer;
 
-    public NearestReads(IProcessContext context, QuorumPeers peers)
+    public NearestReads(IProcessContext context, QuorumPeers peers, bool ranksByLatency)
     {
         _context = context;
         _peers = peers;
@@ -34,36 +30,37 @@ internal sealed class NearestReads
         _rankOf = [.. all.Select(replica => Array.IndexOf(byProximity, replica))];
         _roundTrips =
         [
-            .. all.Select(replica =>
-                    context.World.Topology.TypicalLatency(context.Address, replica).Nanoseconds
-                )
-                .Select(oneWay => (2 * oneWay, oneWay / 2)),
+            .. all.Select(replica => context.World.Topology.TypicalLatency(context.Address, replica) * 2),
         ];
+        _snitch = ranksByLatency ? new DynamicSnitch(_roundTrips) : null;
         _timer = context.CreateTimer("speculative-retry", RetryDue);
     }
 
     /// <summary>Sends a read. With <paramref name="usesDigests"/>, only the nearest replica returns the data.</summary>
     public void Begin(QuorumRequest read, bool usesDigests)
     {
-        read.Spares =
+        int[] owners =
         [
-            .. _peers
-                .OwnersOf(read.Request.Key)
-                .Where(read.Rule.Counts)
-                .OrderBy(owner => (_peers.IsSuspect(owner), _rankOf[owner])),
+            .. _peers.OwnersOf(read.Request.Key).Where(read.Rule.Counts).OrderBy(owner => _rankOf[owner]),
         ];
+        read.Spares = [.. (_snitch?.Rank(owners) ?? owners).OrderBy(_peers.IsSuspect)];
+        read.ReadAt = _context.Monotonic;
         List<int> targets = read.Rule.Choose(read.Spares);
         read.DigestSenders = usesDigests ? [.. targets.Skip(1)] : [];
         Send(read, targets);
         SetTimer();
     }
 
-    /// <summary>Updates the estimate of a replica's round trip.</summary>
-    public void OnReply(int replica, Get request)
+    public void OnReply(int replica, Get request) =>
+        _snitch?.Add(replica, _context.Monotonic - request.SentAt, _context.Monotonic);
+
+    /// <summary>Records the latency of a request that has reached its quorum or timed out, if it is a read.</summary>
+    public void OnEnded(QuorumRequest request)
     {
-        (long mean, long deviation) = _roundTrips[replica];
-        long error = (_context.Monotonic - request.SentAt).Nanoseconds - mean;
-        _roundTrips[replica] = (mean + error / 8, deviation + (Math.Abs(error) - deviation) / 4);
+        if (request.ReadAt is { } start)
+        {
+            _threshold.Add(_context.Monotonic - start, _context.Monotonic);
+        }
     }
 
     private void Send(QuorumRequest read, List<int> targets)
@@ -85,14 +82,9 @@ internal sealed class NearestReads
 
         if (!read.HasRepliedToClient && read.Spares.Length > 0 && targets.Count > 0)
         {
-            _waiting.Enqueue(read, (_context.Monotonic + targets.Max(LongestUsualRoundTrip), read.Id));
+            SimDuration wait = _threshold.Value ?? targets.Max(replica => _roundTrips[replica]) * 2;
+            _waiting.Enqueue(read, (_context.Monotonic + wait, read.Id));
         }
-    }
-
-    private SimDuration LongestUsualRoundTrip(int replica)
-    {
-        (long mean, long deviation) = _roundTrips[replica];
-        return new SimDuration(mean + Math.Max(4 * deviation, MarginMin.Nanoseconds));
     }
 
     private void RetryDue()

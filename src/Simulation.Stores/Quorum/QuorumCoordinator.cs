@@ -51,7 +51,10 @@ internal sealed class QuorumCoordinator
         _handoff = handoff;
         Conflicts = conflicts;
         _readRepair = new ReadRepair(context, peers);
-        _nearestReads = options.Asks == QuorumReach.Nearest ? new NearestReads(context, peers) : null;
+        _nearestReads =
+            options.Asks == QuorumReach.Nearest
+                ? new NearestReads(context, peers, options.Rules.RanksByLatency)
+                : null;
         long actor = ((long)context.Address.Incarnation << 32) | (uint)peers.SelfIndex;
         ClientWrites = new ClientWrites(options.Versions, actor, context.Address.Node.Index);
         _fallbackTimeouts = new TimeoutQueue(
@@ -86,7 +89,7 @@ internal sealed class QuorumCoordinator
     {
         if (KvFunctions.IsRead(request.Function) && !Peers.CanRead(request))
         {
-            Context.Send(client, Peers.RefuseAsUnavailable(request));
+            Context.Send(client, KvReply.Refused(request.Operation, KvReply.Unavailable));
         }
         else if (KvFunctions.IsRead(request.Function))
         {
@@ -103,7 +106,7 @@ internal sealed class QuorumCoordinator
         }
         else if (!Peers.CanWrite(request))
         {
-            Context.Send(client, Peers.RefuseAsUnavailable(request));
+            Context.Send(client, KvReply.Refused(request.Operation, KvReply.Unavailable));
         }
         else
         {
@@ -168,6 +171,7 @@ internal sealed class QuorumCoordinator
         if (!coordination.HasRepliedToClient && coordination.HasQuorum)
         {
             coordination.HasRepliedToClient = true;
+            _nearestReads?.OnEnded(coordination);
             OnQuorumReached(coordination);
         }
 
@@ -411,7 +415,7 @@ internal sealed class QuorumCoordinator
 
         if (!coordination.HasRepliedToClient)
         {
-            Peers.Detector?.OnRequestFailed();
+            _nearestReads?.OnEnded(coordination);
         }
 
         if (coordination is { HasRepliedToClient: false, Step: { } step })

@@ -92,7 +92,7 @@ internal sealed record Get(long Id, string Key)
     /// <inheritdoc/>
     public long PayloadBytes => Key.Length;
 
-    void ICarriesOperations.Count(OperationCounter counter) => counter.SetDelegated(isWrite: false);
+    void ICarriesOperations.Count(OperationCounter counter) => counter.SetReplicaRead();
 }
 
 /// <summary>The reply to a <see cref="Get"/>.</summary>

@@ -150,13 +150,6 @@ internal sealed class QuorumPeers(
         !HasDownOwner(request.Key)
         || RuleOf(request, isWrite: false).IsMetBy(OwnersOf(request.Key).Where(owner => !IsDown(owner)));
 
-    /// <summary>Returns the reply to a request that is not sent, because too many replicas seem to be down.</summary>
-    public KvReply RefuseAsUnavailable(KvRequest request)
-    {
-        Detector?.OnRequestFailed();
-        return KvReply.Refused(request.Operation, KvReply.Unavailable);
-    }
-
     /// <summary>Returns whether the <see cref="Detector"/> has marked a replica down.</summary>
     public bool IsDown(int replica) => Detector?.DowntimeOf(replica) is not null;
 

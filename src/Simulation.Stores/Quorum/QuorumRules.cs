@@ -1,6 +1,7 @@
 using Simulation.Components.Products;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
+using Simulation.Kernel.Networking;
 using Simulation.Kernel.Time;
 
 namespace Simulation.Stores.Quorum;
@@ -52,6 +53,15 @@ internal sealed record QuorumRules
 
     /// <summary>The silence after which gossip marks a peer down, or null to suspect it after a timeout.</summary>
     public SimDuration? GossipSilenceMax { get; init; }
+
+    /// <summary>Whether a <see cref="DynamicSnitch"/> moves reads away from a slow replica.</summary>
+    public bool RanksByLatency { get; init; }
+
+    /// <summary>The wait for gossip before a bootstrap or a decommission streams.</summary>
+    public SimDuration RingDelay { get; init; }
+
+    /// <summary>The connections between replicas, or null if they resume as soon as a cut ends.</summary>
+    public PeerLink? Link { get; init; }
 
     /// <summary>Returns the options with the rules of a product, if it has any.</summary>
     public static QuorumOptions ApplyTo(QuorumOptions options, ChosenProduct? product) =>

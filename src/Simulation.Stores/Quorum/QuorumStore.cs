@@ -1,6 +1,7 @@
 using Simulation.Components.Calls;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
+using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
 namespace Simulation.Stores.Quorum;
@@ -70,6 +71,11 @@ internal static class QuorumStore
                 }
         );
         resharder?.Processes = replicas;
+        if (options.Rules.Link is { } link)
+        {
+            StalledLinks.Register(deployment.World, PeerLinks.Among(link, replicas));
+        }
+
         foreach (ProcessRef replica in options.SyncInterval is null ? [] : replicas)
         {
             DesignLimits.AssumePower(replica);

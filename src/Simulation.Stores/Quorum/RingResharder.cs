@@ -131,7 +131,7 @@ internal sealed class RingResharder(
             options.Rules.AbandonsMoves ? Cancel : null
         );
         _move = (change, schedule, keys);
-        World.Loop.After(SimDuration.Zero, schedule);
+        World.Loop.After(options.Rules.RingDelay, schedule);
     }
 
     private void Switch(NodeChange change, long keys)

@@ -122,7 +122,7 @@ internal sealed class RaftProtocol : RaftLogProtocol<RaftOptions>
             : need;
 
     public override TopologyProblem? CheckTopology(RaftOptions settings, GroupTopology topology) =>
-        settings.Layout?.Check(topology.Nodes, settings.Preset)
+        settings.Layout?.Check(topology.Nodes, settings.ProductName)
         ?? base.CheckTopology(
             settings,
             topology with

@@ -2,7 +2,6 @@ using Simulation.Catalogue;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using Simulation.Stores;
-using Simulation.Stores.Failover;
 
 namespace Simulation.DataTier.Tests.Selection;
 
@@ -21,7 +20,6 @@ internal sealed record StoreDesign(string Kind, string Keys, params (string Key,
         .. ValuesOf("mode", ["auto", "async", "semi-sync", "sync"]),
         .. ValuesOf("protocol", StoreProtocol.All.Select(one => one.Name)),
         .. ValuesOf("consistency", ConsistencyLevel.All.Select(one => one.Name).Append("strong")),
-        .. ValuesOf("failover", FailoverPreset.All.Select(one => one.Name)),
         .. ValuesOf("product", LabCatalog.Kinds.Models.Select(one => one.Name)),
     ];
 

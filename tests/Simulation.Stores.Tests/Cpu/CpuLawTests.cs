@@ -10,7 +10,7 @@ public sealed class CpuLawTests
     private static readonly string[] Stores =
     [
         .. from model in StoreModels.All()
-        where TypicalCpu.Of(model.Name).Refusal is null
+        where model.Cpu.Refusal is null
         from kind in model.Kinds
         select $"product: {model.Name}, kind: {kind}",
         .. StoreProtocol.All.Select(protocol => $"kind: kv-store, protocol: {protocol.Name}"),

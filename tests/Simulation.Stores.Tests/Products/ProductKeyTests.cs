@@ -2,10 +2,8 @@ using Simulation.Catalogue;
 using Simulation.Components.Products;
 using Simulation.DataTier.Transactions;
 using Simulation.Kernel.Time;
-using Simulation.Language.Options;
 using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Stores.Failover;
 using Simulation.Stores.PrimaryBackup;
 using Simulation.Testing;
 
@@ -68,52 +66,6 @@ public sealed class ProductKeyTests
             );
         });
     }
-
-    [Fact]
-    public void A_preset_in_a_scenario_and_in_code_has_the_rules_of_its_product() =>
-        Assert.All(
-            // The released MongoDB preset stays on Raft, whose keys, events and roles scenarios may use.
-            LabCatalog.Kinds.Models.Where(model => model is { IsPreset: true, Name: not "mongodb" }),
-            model =>
-            {
-                KvStoreOptions[] stores =
-                [
-                    StorePlan
-                        .Resolve(Options<KvStoreOptions>($"kind: kv-store, product: {model.Name}"))
-                        .Settings,
-                    StorePlan
-                        .Resolve(Options<KvStoreOptions>($"kind: kv-store, failover: {model.Name}"))
-                        .Settings,
-                    StorePlan
-                        .Resolve(new KvStoreOptions { Failover = FailoverPreset.Find(model.Name)!.Name })
-                        .Settings,
-                ];
-                Assert.All(stores, store =>
-                    Assert.True(
-                        OptionWriter.AreSame(
-                            OptionWriter.Write(
-                                stores[0] with
-                                {
-                                    Failover = null,
-                                    RunsOn = [],
-                                    Replication = new(),
-                                },
-                                default
-                            ),
-                            OptionWriter.Write(
-                                store with
-                                {
-                                    Failover = null,
-                                    RunsOn = [],
-                                    Replication = new(),
-                                },
-                                default
-                            )
-                        )
-                    )
-                );
-            }
-        );
 
     [Fact]
     public void A_generic_key_overrides_only_that_key_of_the_expansion()

@@ -2,7 +2,6 @@ using Simulation.Catalogue;
 using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
-using Simulation.Stores.Failover;
 using Simulation.Testing;
 
 namespace Simulation.Stores.Tests.Recovery;
@@ -14,17 +13,17 @@ public sealed class FailoverOptionTests
         "{id: cut, at: 5s, for: 500ms, inject: partition, groups: [[r], [s, t]]}, "
         + "{id: out, at: 5500ms, inject: region-outage, region: r}";
 
-    public static TheoryData<string, string> Presets { get; } =
+    public static TheoryData<string, string> Products { get; } =
         new(
-            from preset in FailoverPreset.All
+            from product in PublishedFailovers.ByProduct.Keys
             from kind in new[] { "kv-store", "database, shards: 2" }
-            select (preset.Name, kind)
+            select (product, kind)
         );
 
     [Theory]
-    [MemberData(nameof(Presets))]
-    public void Every_preset_starts_with_a_primary(string preset, string kind) =>
-        new RecoveryScenario($"db: {{kind: {kind}, runs-on: [r], failover: {preset}}}")
+    [MemberData(nameof(Products))]
+    public void Every_product_starts_with_a_primary(string product, string kind) =>
+        new RecoveryScenario($"db: {{kind: {kind}, runs-on: [r], product: {product}}}")
         {
             Duration = "3s",
             Workload = "clients: {x: 4}, rate: 50/s, timeout: 500ms",
@@ -36,14 +35,14 @@ public sealed class FailoverOptionTests
     [InlineData("kv-store, primary-backup: {log-kept: 5000}", "rpo > 10s", "rpo < 20.1s")]
     [InlineData("kv-store, primary-backup: {step-down-after: off}", "rpo > 50s", "availability == 100%")]
     public void Patroni_demotes_an_isolated_primary(string kind, string first, string second) =>
-        new RecoveryScenario($"db: {{kind: {kind}, runs-on: [r], failover: patroni}}", Isolate + "}")
+        new RecoveryScenario($"db: {{kind: {kind}, runs-on: [r], product: patroni}}", Isolate + "}")
         {
             Duration = "60s",
         }.Expect(first, second);
 
     [Fact]
     public void A_demoted_patroni_primary_resumes_if_it_was_not_replaced() =>
-        new RecoveryScenario("db: {kind: kv-store, runs-on: [r], failover: patroni}", Isolate + ", for: 17s}")
+        new RecoveryScenario("db: {kind: kv-store, runs-on: [r], product: patroni}", Isolate + ", for: 17s}")
         {
             Duration = "50s",
         }.Expect("lost_writes == 0", "availability == 100%, during: 36s..50s");
@@ -119,11 +118,11 @@ public sealed class FailoverOptionTests
     [Theory]
     [InlineData("kv-store, consistency: linearizable", 1)]
     [InlineData("kv-store, protocol: quorum", 1)]
-    [InlineData("kv-store, failover: etcd", 1)]
+    [InlineData("kv-store, product: etcd", 1)]
     [InlineData("database, shards: 2", 1)]
-    [InlineData("kv-store, failover: patroni", 0)]
+    [InlineData("kv-store, product: patroni", 0)]
     [InlineData("kv-store, replication: {mode: async}", 0)]
-    [InlineData("database, shards: 2, failover: patroni", 0)]
+    [InlineData("database, shards: 2, product: patroni", 0)]
     [InlineData("database, primary: a, replicas: [b, c]", 0)]
     public void Primary_backup_settings_with_another_protocol_give_a_warning(string kind, int warnings)
     {

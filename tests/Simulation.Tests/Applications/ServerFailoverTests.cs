@@ -3,7 +3,7 @@ using Simulation.Histories;
 using Simulation.Kernel.Nodes;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
-using Simulation.Stores.Failover;
+using Simulation.Testing;
 using static Simulation.Tests.Applications.ServerScenarios;
 
 namespace Simulation.Tests.Applications;
@@ -46,14 +46,10 @@ public sealed class ServerFailoverTests
         RunResult run = Run(text);
 
         int unreplicated = Acknowledged(run).Count(write => write.Invoked.TotalSeconds is >= 5 and < 8);
-        FailoverPreset published = FailoverPreset.Find(product)!;
+        (double min, double max) = PublishedFailovers.ByProduct[product];
         Assert.InRange(unreplicated, 1, 30);
         Assert.Equal((unreplicated, unreplicated, 0), CountsOf(run));
-        Assert.InRange(
-            Event(run, "failover").Time.TotalSeconds - 8,
-            published.TakesMin.TotalSeconds,
-            published.TakesMax.TotalSeconds
-        );
+        Assert.InRange(Event(run, "failover").Time.TotalSeconds - 8, min, max);
         Assert.Contains(Acknowledged(run), write => write.Invoked.TotalSeconds > 55);
         Assert.Equal(run.Fingerprint, Run(text).Fingerprint);
     }

@@ -30,7 +30,6 @@ public sealed class AdviceTests : IDisposable
         $"kind: kv-store, protocol: primary-backup, primary-backup: {{mode: majority, {LateStepDown}}}",
         null
     )]
-    [InlineData("product: mongodb, readPreference: secondary", "reads: {from: replica}")]
     [InlineData($"product: cockroachdb, survive: zone{Sites}}}", "'zones' of one region")]
     public void Validate_names_the_remedy(string keys, string? words)
     {

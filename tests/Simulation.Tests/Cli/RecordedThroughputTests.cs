@@ -1,8 +1,8 @@
 using System.Globalization;
+using Simulation.Catalogue;
 using Simulation.Kernel.Time;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
-using Simulation.Stores.Products;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Cli;
@@ -71,7 +71,7 @@ public sealed class RecordedThroughputTests
     [InlineData("mongodb", "mongodb")]
     public void Typical_costs_match_the_recorded_CPU_times(string server, string product)
     {
-        (SimDuration read, SimDuration write, _) = TypicalCpu.Of(product).Typical!.Value;
+        (SimDuration read, SimDuration write, _) = LabCatalog.Kinds.FindModel(product)!.Cpu.Typical!.Value;
 
         Assert.Equal(1, read.TotalSeconds * 1e6 / Recorded(server, "fit-read", LeaderCpuColumn), 0.25);
         Assert.Equal(1, write.TotalSeconds * 1e6 / Recorded(server, "fit-write", LeaderCpuColumn), 0.25);

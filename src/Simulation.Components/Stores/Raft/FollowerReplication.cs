@@ -61,6 +61,12 @@ internal sealed class FollowerReplication(RaftState state)
             SafeTime = append.SafeTime;
         }
 
+        if (append.IsUrgent && state.Log.DurableIndex < append.LastIndex)
+        {
+            // The term alone confirms the leader, and the reply reports only what is durable.
+            Reply(source, append.Round);
+        }
+
         Acknowledge(source, append.LastIndex, append.Round);
     }
 

@@ -137,6 +137,7 @@ internal sealed class LogReplicator(
         )
         {
             SafeTime = safeTime(),
+            IsUrgent = state.Options.ReadsPassWrites && reads.IsRoundOpen,
         };
         return _lastSent;
     }

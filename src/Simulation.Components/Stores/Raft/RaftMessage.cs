@@ -53,6 +53,9 @@ internal closed record RaftMessage(long Term) : ISized
         /// <summary>A time on the leader's clock at which nothing after the commit index was committed.</summary>
         public SimTime? SafeTime { get; init; }
 
+        /// <summary>Whether reads wait for the round, so that the follower answers before its sync too.</summary>
+        public bool IsUrgent { get; init; }
+
         /// <summary>The index of the last entry, or the previous index if there are no entries.</summary>
         public long LastIndex => Previous.Index + Entries.Length;
 

@@ -196,11 +196,14 @@ internal sealed record RaftOptions : IValidatedOptions
     )]
     public PlantedRaftBug Planted { get; init; } = PlantedRaftBug.None;
 
-    /// <summary>How the product's leader depends on its disk, or null if it does not.</summary>
-    internal DiskDependence? DiskDependence { get; init; }
+    /// <summary>The product's rules, or null for plain Raft.</summary>
+    internal RaftRules? Rules { get; init; }
 
-    /// <summary>The failover preset that these options are based on, or null.</summary>
-    internal string? Preset { get; init; }
+    /// <summary>Whether a read is confirmed at once, and not after the syncs of the writes before it.</summary>
+    internal bool ReadsPassWrites { get; init; }
+
+    /// <summary>The product that these options are based on, or null.</summary>
+    internal string? ProductName { get; init; }
 
     /// <summary>Whether followers that serve local reads learn of a commit at once, as in etcd.</summary>
     internal bool AnnouncesCommits { get; init; }

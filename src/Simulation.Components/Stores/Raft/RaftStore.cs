@@ -1,4 +1,5 @@
 using Simulation.Components.Stores.FollowerReads;
+using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
 namespace Simulation.Components.Stores.Raft;
@@ -92,6 +93,11 @@ internal static class RaftStore
 
             return new RaftReplica(place, group, options, truths[place], bound);
         }) { CanChange = bound is null && options.Layout is null };
+        if (options.Rules?.Link is { } link)
+        {
+            StalledLinks.Register(deployment.World, PeerLinks.Among(link, group.Replicas));
+        }
+
         return group.Replicas;
     }
 }

@@ -106,7 +106,7 @@ internal abstract class ReplicatedProcess(
         _heartbeatTimer = CreateTimer("heartbeat", OnHeartbeatDue);
         _disk = new ReplicaDisk(Disk, options.Planted != PlantedRaftBug.TrustTheDisk);
         _core = new RaftCore(replicaIndex, initialReplicas, options, Random);
-        _syncGate = options.Preset is null ? null : new(Address, _core, _disk, options.DiskDependence);
+        _syncGate = options.ProductName is null ? null : new(Address, _core, _disk, options.Rules?.Disk);
         _core.State.IsCongested = peer => IsCongested(replicas[peer]);
         _core.Start(
             Now,
@@ -131,10 +131,13 @@ internal abstract class ReplicatedProcess(
         _leaderPreference = options.Layout is { } layout
             ? new LeaderPreference(_core, layout, replicas)
             : null;
-        int initialLeader = _leaderPreference?.InitialLeader ?? (options.Preset is null ? HardState.None : 0);
+        int initialLeader = _leaderPreference?.InitialLeader
+            ?? FindReplicaAtHome()
+            ?? (options.ProductName is null ? HardState.None : 0);
         if (replicaIndex == initialLeader && Address.Incarnation == 1)
         {
-            // A preset or layout models a running system, so it must not wait for an election timeout.
+            // A product, a layout or a home region describes a running system, so it must not wait for an election
+            // timeout.
             _core.TakeOver(Now);
         }
 
@@ -467,4 +470,10 @@ internal abstract class ReplicatedProcess(
             .State.Members.Voters.ToArray()
             .Count(voter => replicas[voter].IsUp && World.Network.Connects(from, replicas[voter]))
             >= _core.State.Members.Majority;
+
+    private int? FindReplicaAtHome() =>
+        Enumerable
+            .Range(0, initialReplicas)
+            .Cast<int?>()
+            .FirstOrDefault(index => replicas[index!.Value].Node.IsAtHome);
 }

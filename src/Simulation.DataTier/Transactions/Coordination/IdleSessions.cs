@@ -79,7 +79,16 @@ internal sealed class IdleSessions(IProcessContext context, DatabaseOptions opti
     /// <summary>Returns whether a product's client has crashed, so that a reply finds its connection closed.</summary>
     public bool HasLostClient(Session session) =>
         options.Rules is not null
-        && (!session.ReplyTo!.IsAlive || session.ReplyTo.Incarnation != session.ClientIncarnation);
+        && (!session.ReplyTo!.IsAlive || session.ReplyTo.Incarnation != session.ClientIncarnation)
+        && !(
+            HasLostMachine(session)
+            && context.Monotonic - session.PhaseStartedAt < options.Rules.KeepAliveTimeout
+        );
+
+    /// <summary>A machine that fails closes no connection.</summary>
+    private static bool HasLostMachine(Session session) =>
+        session.ReplyTo!.Node.IsMachineDown
+        || session.ReplyTo.Node.MachineIncarnation != session.ClientMachine;
 
     private static SimDuration UpToNextCheck(SimDuration duration) =>
         duration < DatabaseOptions.DefaultLease ? duration : DatabaseOptions.DefaultLease;
@@ -92,6 +101,7 @@ internal sealed class IdleSessions(IProcessContext context, DatabaseOptions opti
                 (session.IsAbandoned || session.Request.ContinuesAtOnce)
                 && session.Request.IsConnectedTo?.Invoke(context.Address) != true
                 && client.IsUp
+                && !HasLostMachine(session)
                 && context.World.Network.Connects(context.Address, client)
             );
     }

@@ -141,6 +141,9 @@ internal sealed class Session(TransactionStart start, int client)
     /// <summary>The incarnation of the client process that started the transaction.</summary>
     public int ClientIncarnation { get; init; }
 
+    /// <summary>The incarnation of the client's machine.</summary>
+    public int ClientMachine { get; init; }
+
     /// <summary>Whether the client has given up, although no abort request has arrived.</summary>
     public bool IsAbandoned { get; set; }
 

@@ -24,7 +24,7 @@ internal static class DatabaseFacts
 
         foreach (
             SetupFact fact in StoreFacts.Of(
-                DatabasePlan.Resolve(options).Store,
+                options.Plan.Store,
                 options.Product,
                 protocolKey,
                 hasTransactions: options.Isolation is not null
@@ -47,7 +47,7 @@ internal static class DatabaseFacts
         }
 
         // Even with one shard, a proxy makes the failure of a standby cost writes.
-        var plan = DatabasePlan.Resolve(options);
+        DatabasePlan plan = options.Plan;
         bool hasStandbys = options.Product is null && plan.Store.Protocol.Name == PrimaryBackupStore.Name;
         if ((options.Shards > 1 || hasStandbys) && plan.Shape == DatabaseShape.ShardedKeys)
         {

@@ -72,8 +72,7 @@ internal closed record ShardRequest(TransactionId Id) : ICallMessage
         /// <inheritdoc/>
         public long PayloadBytes => (Payload.Number * Voters.Count) + Payload.Sum(Results, Payload.OfName);
 
-        void ICarriesOperations.Count(OperationCounter counter) =>
-            counter.SetExecuted(isWrite: true, CpuPriority.Replication);
+        void ICarriesOperations.Count(OperationCounter counter) => counter.SetPrepare();
     }
 
     /// <summary>Requests a shard's vote. A shard that has not voted yet irrevocably votes to abort.</summary>

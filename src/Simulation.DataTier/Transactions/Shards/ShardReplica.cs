@@ -31,8 +31,8 @@ internal sealed class ShardReplica : ReplicatedProcess, IExecutesOperations
             layout.Shards[shard],
             options.Raft with
             {
-                Preset = options.Product?.Name,
-                DiskDependence = options.Product?.ProtocolRules as DiskDependence,
+                ProductName = options.Product?.Name,
+                Rules = options.Product?.ProtocolRules as RaftRules,
             }
         )
     {

@@ -33,7 +33,7 @@ internal sealed record StreamSetting
 
     public required CheckpointOptions Checkpoint { get; init; }
 
-    public required Backoff RestartBackoff { get; init; }
+    public required Backoff? RestartBackoff { get; init; }
 
     public required SinkRule Sink { get; init; }
 

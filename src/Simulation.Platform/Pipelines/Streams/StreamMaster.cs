@@ -43,6 +43,7 @@ internal sealed class StreamMaster(StreamLayout layout) : Process
     private StreamHistory? _history;
     private ProcessTimer _heartbeatTimer = null!;
     private ProcessTimer _restartTimer = null!;
+    private bool _hasEnded;
     private JobCommand? _currentCommand;
     private SimTime _startedAt;
     private int _failureCount;
@@ -95,6 +96,8 @@ internal sealed class StreamMaster(StreamLayout layout) : Process
             _store?.TryHandle(source, message);
         }
     }
+
+    private bool HasFailed => _hasEnded || _restartTimer.IsSet;
 
     /// <summary>Starts from the checkpoint that the stored pointer names.</summary>
     private void Resume(Value pointer)
@@ -161,7 +164,7 @@ internal sealed class StreamMaster(StreamLayout layout) : Process
     private void OnReport(StreamReport report)
     {
         _lastReportAt[report.Worker] = Monotonic;
-        if (_currentCommand is not { } orders || _restartTimer.IsSet)
+        if (_currentCommand is not { } orders || HasFailed)
         {
             return;
         }
@@ -217,7 +220,7 @@ internal sealed class StreamMaster(StreamLayout layout) : Process
                 _isCompleting = false;
                 Broadcast(_currentCommand! with { Complete = checkpoint });
                 _checkpoints.OnCompleted();
-                if (_restartTimer.IsSet)
+                if (HasFailed)
                 {
                     _checkpoints.Stop();
                 }
@@ -231,7 +234,14 @@ internal sealed class StreamMaster(StreamLayout layout) : Process
         Announce(JobFailedEvent, reason);
         _checkpoints?.Stop();
         _failureCount = Monotonic - _startedAt > StableAfter ? 0 : _failureCount;
-        _restartTimer.Set(layout.Setting.RestartBackoff.DelayAfter(_failureCount++, Random));
+        if (layout.Setting.RestartBackoff is { } backoff)
+        {
+            _restartTimer.Set(backoff.DelayAfter(_failureCount++, Random));
+        }
+        else
+        {
+            _hasEnded = true;
+        }
     }
 
     /// <summary>Resends unacknowledged commands, sends heartbeats and detects worker timeouts.</summary>
@@ -241,11 +251,7 @@ internal sealed class StreamMaster(StreamLayout layout) : Process
         bool isAllDone = true;
         for (int worker = 0; worker < _reports.Length; worker++)
         {
-            if (
-                orders.IsRunning
-                && !_restartTimer.IsSet
-                && Monotonic - _lastReportAt[worker] > HeartbeatTimeout
-            )
+            if (orders.IsRunning && !HasFailed && Monotonic - _lastReportAt[worker] > HeartbeatTimeout)
             {
                 FailJob("a worker is silent");
             }

@@ -150,6 +150,12 @@ internal sealed record MeshOptions : IValidatedOptions, IConditionalOptions
     /// <summary>The effective value of <see cref="Pending"/>.</summary>
     internal int PendingMax => Pending ?? DefaultLimit;
 
+    /// <summary>
+    /// Whether the proxy has no default conditions. A Linkerd ServiceProfile's budget comes with its own.
+    /// </summary>
+    internal bool NeedsRetryConditions =>
+        Like == MeshProduct.Envoy || (Like == MeshProduct.Linkerd && Retries.Budget is null);
+
     /// <summary>The effective value of <see cref="MeshRetryOptions.Max"/>.</summary>
     internal int RetriesMax =>
         Retries.Max
@@ -257,7 +263,11 @@ internal sealed record MeshOptions : IValidatedOptions, IConditionalOptions
             );
         }
 
-        if (RetryConditions.Of(this, isRpc: false).IsEmpty && RetryConditions.Of(this, isRpc: true).IsEmpty)
+        if (
+            Retries.RetryOn is not null
+            && RetryConditions.Of(this, isRpc: false).IsEmpty
+            && RetryConditions.Of(this, isRpc: true).IsEmpty
+        )
         {
             yield return (
                 "retries",
@@ -277,14 +287,11 @@ internal sealed record MeshOptions : IValidatedOptions, IConditionalOptions
             );
         }
 
-        // The budget of a Linkerd ServiceProfile comes with its own conditions.
-        bool needsConditions =
-            Like == MeshProduct.Envoy || (Like == MeshProduct.Linkerd && Retries.Budget is null);
-        if (needsConditions && RetriesMax > 0 && Retries.RetryOn is null)
+        if (NeedsRetryConditions && RetriesMax > 0 && Retries.RetryOn is null)
         {
             yield return (
                 "retries",
-                "without 'retry-on', server errors are retried here but not by the real proxy: write 'retry-on: 5xx'"
+                "without 'retry-on', this proxy retries no server error: write 'retry-on: 5xx'"
             );
         }
 

@@ -51,7 +51,12 @@ internal sealed class RetryConditions
     public static RetryConditions Of(MeshOptions options, bool isRpc)
     {
         RetryConditions listed = Of(
-            options.Retries.RetryOn ?? [options.Like == MeshProduct.Istio ? IstioDefault : AnyServerError],
+            options.Retries.RetryOn
+                ?? (
+                    options.NeedsRetryConditions
+                        ? []
+                        : [options.Like == MeshProduct.Istio ? IstioDefault : AnyServerError]
+                ),
             isRpc
         );
         return options.Like == MeshProduct.Linkerd ? new([.. listed._failures, FailureKind.Timeout]) : listed;

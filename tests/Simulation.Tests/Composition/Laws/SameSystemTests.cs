@@ -43,6 +43,22 @@ public sealed class SameSystemTests
         }
     }
 
+    /// <summary>CockroachDB runs transactions as a database, so it is another system.</summary>
+    [ScaledTheory]
+    [MemberData(nameof(Cases))]
+    public void The_kind_and_the_spelling_of_a_product_change_nothing(string product, string fault)
+    {
+        string[] others =
+            product == "cockroachdb" ? [] : [$"product: {product}, kind: database, isolation: none"];
+        foreach (int nodes in (int[])[3, 5])
+        {
+            RunResult store = Run($"product: {product}, kind: kv-store", Direct, fault, nodes);
+            Assert.All([$"failover: {product}, kind: kv-store", .. others], other =>
+                AssertSame(store, Run(other, Direct, fault, nodes))
+            );
+        }
+    }
+
     /// <summary>Without a written retry, nothing between a client and a store sends a write twice.</summary>
     [ScaledTheory]
     [MemberData(nameof(Cases))]

@@ -26,17 +26,8 @@ public sealed class SpellingLawTests
 
     private static readonly (string First, string Second)[] EqualStores =
     [
-        // A preset keeps its released defaults, so the keys in which it differs from the product are written out.
-        .. from product in Products
-        where product.IsPreset
-        let store = "kind: kv-store"
-            + product.Name switch
-            {
-                "rds-multi-az" => ", replication: {factor: 2}",
-                "mongodb" => ", w: 1, primary-backup: {promotion: {waits-for-members: 10s}}",
-                _ => "",
-            }
-        select ($"{store}, product: {product.Name}", $"{store}, failover: {product.Name}"),
+        .. from product in Products select ($"product: {product.Name}", $"failover: {product.Name}"),
+        ("kind: database, consistency: causal", "kind: database, replication: {consistency: causal}"),
         .. from mode in new[] { "async", "sync" }
         select (
             $"kind: kv-store, replication: {{mode: {mode}}}",

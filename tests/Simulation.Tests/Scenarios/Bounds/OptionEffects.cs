@@ -8,7 +8,6 @@ using Simulation.Language.Problems;
 using Simulation.Scenarios.Loading;
 using Simulation.Services.Mesh.Sidecars;
 using Simulation.Stores;
-using Simulation.Stores.Failover;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 
@@ -161,7 +160,6 @@ internal static class OptionEffects
             "kv-store.consistency" or "database.replication.consistency" => ConsistencyLevel.All.Select(one =>
                 one.Name
             ),
-            "kv-store.failover" or "database.failover" => FailoverPreset.All.Select(one => one.Name),
             "database.isolation" => Database.IsolationNames,
             "workload.kind" => LabCatalog.Kinds.Workloads.Select(one => one.Name),
             "workload.reads.level" or "workload.writes.ack" => OperationLevel.Names.DistinctBy(

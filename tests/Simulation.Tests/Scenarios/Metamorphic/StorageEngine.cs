@@ -1,5 +1,5 @@
 using Simulation.Stores;
-using Simulation.Stores.Failover;
+using Simulation.Testing;
 
 namespace Simulation.Tests.Scenarios.Metamorphic;
 
@@ -9,12 +9,12 @@ namespace Simulation.Tests.Scenarios.Metamorphic;
 internal sealed record StorageEngine(string Key, string Value)
 {
     /// <summary>
-    /// Every consistency level and failover preset, the other protocols, and a transactional database.
+    /// Every consistency level and product with a published failover time, the other protocols, and a transactional database.
     /// </summary>
     public static IReadOnlyList<StorageEngine> All { get; } =
     [
         .. ConsistencyLevel.All.Select(level => Of(level.Name)),
-        .. FailoverPreset.All.Select(preset => new StorageEngine("failover", preset.Name)),
+        .. PublishedFailovers.ByProduct.Keys.Select(product => new StorageEngine("failover", product)),
         new("protocol", "quorum"),
         new("protocol", "chain"),
         new("protocol", "craq"),
@@ -23,8 +23,7 @@ internal sealed record StorageEngine(string Key, string Value)
     ];
 
     /// <summary>The longest time that the engine may take to replace a leader, in seconds.</summary>
-    public int FailoverSeconds =>
-        Key == "failover" ? (int)(FailoverPreset.Find(Value)!.TakesMax.Nanoseconds / 1_000_000_000) : 5;
+    public int FailoverSeconds => Key == "failover" ? (int)PublishedFailovers.ByProduct[Value].Max : 5;
 
     /// <summary>Whether every replica accepts writes on its own.</summary>
     public bool IsLeaderless => Value is "causal" or "session" or "eventual";

@@ -9,7 +9,7 @@ namespace Simulation.Tests.Scenarios.Running;
 public sealed class MongoReadGapTests
 {
     private const string Isolation = "product: mongodb, isolation: snapshot-isolation";
-    private const string Preset = "kind: kv-store, failover: mongodb";
+    private const string ProductName = "kind: kv-store, failover: mongodb";
     private const string InA = "clients: {a: 4}";
     private const string InB = "clients: {b: 4}";
     private const string Secondaries = "clients: 4, reads: {from: replica}";
@@ -25,14 +25,14 @@ public sealed class MongoReadGapTests
     [InlineData(Isolation, InA, Cut + ", " + Crash, Judgement.Unknown)]
     [InlineData(Isolation, InB, AllLag + ", " + Crash, Judgement.Unknown)]
     [InlineData(Isolation + ", shards: 2", InA, Cut, Judgement.Unknown)]
-    [InlineData(Preset, InA, Cut, Judgement.Unknown)]
-    [InlineData(Preset, InA, Cut + ", " + Crash, Judgement.Unknown)]
+    [InlineData(ProductName, InA, Cut, Judgement.Unknown)]
+    [InlineData(ProductName, InA, Cut + ", " + Crash, Judgement.Unknown)]
     [InlineData(Isolation, InB, Cut, Judgement.Held)]
     [InlineData(Isolation, InB, Crash, Judgement.Held)]
     [InlineData(Isolation, InB, AllLag, Judgement.Held)]
-    [InlineData(Preset, InB, Cut, Judgement.Held)]
-    [InlineData(Preset, InB, Crash, Judgement.Held)]
-    [InlineData(Preset, InA + ", reads: {level: linearizable}", Cut, Judgement.Held)]
+    [InlineData(ProductName, InB, Cut, Judgement.Held)]
+    [InlineData(ProductName, InB, Crash, Judgement.Held)]
+    [InlineData(ProductName, InA + ", reads: {level: linearizable}", Cut, Judgement.Held)]
     public void Linearizability_is_unknown_only_if_a_read_could_have_seen_a_rolled_back_write(
         string database,
         string load,
@@ -52,7 +52,7 @@ public sealed class MongoReadGapTests
     [InlineData(Secondaries, Judgement.Unknown)]
     [InlineData("clients: 4", Judgement.Held)]
     public void Fresh_reads_from_the_secondaries_of_the_preset_are_unknown(string load, Judgement expected) =>
-        Assert.Equal(expected, Run(Preset, load, "", "stale_reads == 0").Expectations[0].Judgement);
+        Assert.Equal(expected, Run(ProductName, load, "", "stale_reads == 0").Expectations[0].Judgement);
 
     [Theory]
     [InlineData(Isolation + ", w: 3", true, Judgement.Unknown)]
@@ -79,7 +79,7 @@ public sealed class MongoReadGapTests
     [InlineData("product: mongodb, shards: 2", InA, true)]
     [InlineData("product: mongodb", "reads: {level: majority}", false)]
     [InlineData(Isolation, InA, false)]
-    [InlineData(Preset, InA, false)]
+    [InlineData(ProductName, InA, false)]
     [InlineData("product: patroni", InA, false)]
     public void The_screen_states_the_default_level_where_it_applies(
         string database,

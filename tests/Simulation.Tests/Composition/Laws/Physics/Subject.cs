@@ -1,3 +1,4 @@
+using Simulation.Catalogue;
 using Simulation.Stores;
 using Simulation.Stores.Products;
 
@@ -87,7 +88,7 @@ internal sealed record Subject(string Name, params string[] Options)
         string product = name.Split('/')[0];
         return new(name, [$"product: {product}", .. settings])
         {
-            RefusesCpu = TypicalCpu.Of(product).Refusal is not null,
+            RefusesCpu = LabCatalog.Kinds.FindModel(product)!.Cpu.Refusal is not null,
         };
     }
 

@@ -3,15 +3,14 @@ using Simulation.DataTier.Transactions;
 using Simulation.Language.Options;
 using Simulation.Scenarios.Loading;
 using Simulation.Stores;
-using Simulation.Stores.Failover;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 
 /// <summary>
-/// Checks that no failover preset overrides or ignores an option. <see cref="OptionEffectTests"/> shows that a protocol
+/// Checks that no product overrides or ignores an option. <see cref="OptionEffectTests"/> shows that a protocol
 /// uses each of its settings, so different values only have to reach the protocol that runs, or be reported.
 /// </summary>
-public sealed class PresetEffectTests
+public sealed class ProductEffectTests
 {
     private static readonly string[] Blocks = ["raft", "primary-backup", "replication", "promote"];
 
@@ -25,16 +24,13 @@ public sealed class PresetEffectTests
     [InlineData("database", "primary: n1, replicas: [n2, n3]")]
     public void Every_accepted_option_reaches_the_protocol(string kind, string options)
     {
-        // The other presets differ from these only in their timing.
-        IEnumerable<FailoverPreset> presets = FailoverPreset.All.DistinctBy(one =>
-            (one.PrimaryBackup?.Mode, one.Shipped is null)
-        );
+        string[] products = ["patroni", "rds-multi-az-cluster", "kubernetes-eviction", "mongodb", "etcd"];
         var hosts = (
-            from preset in presets
+            from product in products
             from mode in Modes
-            let component = $"kind: {kind}, failover: {preset.Name}, replication: {{mode: {mode}}}, {options}"
+            let component = $"kind: {kind}, product: {product}, replication: {{mode: {mode}}}, {options}"
             from cell in HostScenarios.Load(Scenario(component)).Cells
-            select (Name: $"{preset.Name}, {mode}", Cell: cell)
+            select (Name: $"{product}, {mode}", Cell: cell)
         ).ToArray();
         IEnumerable<string> failures =
             from host in hosts
@@ -82,7 +78,7 @@ public sealed class PresetEffectTests
     {
         KvStoreOptions store = options switch
         {
-            DatabaseOptions database => DatabasePlan.Resolve(database).Store.Settings,
+            DatabaseOptions database => database.Plan.Store.Settings,
             _ => StorePlan.Resolve((KvStoreOptions)options).Settings,
         };
         return $"{store.Replication.Factor} {store.PrimaryBackup.AckAcross} "
@@ -108,7 +104,7 @@ public sealed class PresetEffectTests
     private static string Scenario(string component) =>
         $$"""
             scenario: v1
-            name: presets
+            name: products
             duration: 1s
             topology: {regions: {lab: {zones: [a, b, c], nodes: [n1, n2, n3, n4, n5]} } }
             components: {db: { {{component}} } }

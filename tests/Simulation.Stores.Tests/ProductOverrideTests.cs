@@ -9,15 +9,15 @@ using Simulation.Testing;
 
 namespace Simulation.Stores.Tests;
 
-/// <summary>Tests failover presets with individual settings overridden.</summary>
-public sealed class PresetOverrideTests
+/// <summary>Tests products with individual settings overridden.</summary>
+public sealed class ProductOverrideTests
 {
     [Fact]
-    public void Override_changes_only_that_setting_of_the_preset()
+    public void Override_changes_only_that_setting_of_the_product()
     {
-        KvStoreOptions etcd = Options("failover: etcd, raft: {heartbeat-interval: 50ms}");
+        KvStoreOptions etcd = Options("product: etcd, raft: {heartbeat-interval: 50ms}");
         PrimaryBackupOptions moved = Options(
-            "primary-backup: {promotion: {takes: 2s}, election-timeout: 60s}, failover: kubernetes-eviction"
+            "primary-backup: {promotion: {takes: 2s}, election-timeout: 60s}, product: kubernetes-eviction"
         ).PrimaryBackup;
 
         Assert.Equal(
@@ -32,15 +32,11 @@ public sealed class PresetOverrideTests
     }
 
     [Fact]
-    public void Database_with_a_primary_uses_its_failover_preset()
+    public void Database_with_a_primary_uses_its_product()
     {
-        var database = new DatabaseOptions
-        {
-            Primary = "n1",
-            Replicas = ["n2", "n3"],
-            Failover = "kubernetes-eviction",
-            Promote = new PromoteOptions { Takes = Distribution.Constant(2_000_000_000) },
-        };
+        var database = (DatabaseOptions)Load(
+            "kind: database, product: kubernetes-eviction, primary: n1, replicas: [n2, n3], promote: {takes: 2s}"
+        );
 
         PrimaryBackupOptions settings = database.EffectivePrimaryBackup();
 
@@ -52,10 +48,10 @@ public sealed class PresetOverrideTests
     }
 
     [Theory]
-    [InlineData("failover: mongodb", false)]
-    [InlineData("failover: mongodb, replication: {mode: async}", true)]
-    [InlineData("failover: patroni", true)]
-    [InlineData("failover: patroni, primary-backup: {mode: semi-sync}", false)]
+    [InlineData("product: mongodb", false)]
+    [InlineData("product: mongodb, replication: {mode: async}", true)]
+    [InlineData("product: patroni", true)]
+    [InlineData("product: patroni, primary-backup: {mode: semi-sync}", false)]
     public void Replication_mode_determines_whether_a_failover_loses_writes(string store, bool loses)
     {
         RunResult run = TestScenario.Run(
@@ -91,7 +87,7 @@ public sealed class PresetOverrideTests
                 components:
                   s:
                     kind: kv-store
-                    failover: kubernetes-eviction
+                    product: kubernetes-eviction
                     primary-backup: {promotion: {by-hand: true}}
                 workload: [{name: c, clients: {eu: 2}, target: s, rate: 1/s}]
                 faults: [{id: dead, at: 60s, for: 1200s, inject: crash, nodes: [n1]}]
@@ -108,18 +104,21 @@ public sealed class PresetOverrideTests
     private static string DurationText(Distribution length) =>
         new SimDuration(length.Draw(new RandomStream(1))).ToString();
 
-    private static KvStoreOptions Options(string store)
+    private static KvStoreOptions Options(string store) =>
+        ((KvStoreOptions)Load($"kind: kv-store, {store}")).Plan.Settings;
+
+    private static object Load(string store)
     {
         ScenarioCell cell = TestScenario.Load(
             $$"""
             scenario: v1
-            name: preset
+            name: overrides
             duration: 10s
             topology: {regions: {eu: {nodes: [n1, n2, n3]} } }
-            components: {s: {kind: kv-store, {{store}} } }
+            components: {s: { {{store}} } }
             workload: [{name: c, target: s, rate: 10/s}]
             """
         )[0];
-        return StorePlan.Resolve((KvStoreOptions)cell.Components[0].Options).Settings;
+        return cell.Components[0].Options;
     }
 }

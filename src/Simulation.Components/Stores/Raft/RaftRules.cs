@@ -1,0 +1,11 @@
+using Simulation.Kernel.Networking;
+
+namespace Simulation.Components.Stores.Raft;
+
+/// <summary>A product's rules for its Raft groups. They have no scenario keys.</summary>
+/// <param name="Disk">How the leader depends on its own disk.</param>
+internal sealed record RaftRules(DiskDependence Disk)
+{
+    /// <summary>The connections between members, or null if they resume as soon as a cut ends.</summary>
+    public PeerLink? Link { get; init; }
+}

@@ -1,0 +1,9 @@
+# The third voter belongs in the unused region, so two of three survive, and the key expires within 30 s.
+scenario: v1
+name: third-voter
+duration: 60s
+topology: {regions: {east: {nodes: 1}, west: {nodes: 1}, third: {nodes: 1}}}
+components: {db: {product: patroni, primary: east, replicas: [west]}}
+workload: [{name: users, target: db, clients: {west: 2}, rate: 10/s}]
+faults: [{id: lost, at: 10s, inject: region-outage, region: east}]
+expect: [{that: rto < 45s}]
