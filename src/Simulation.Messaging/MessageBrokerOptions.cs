@@ -73,6 +73,21 @@ internal sealed record MessageBrokerOptions : IValidatedOptions
     public int? MinInSync { get; init; }
 
     [Option(
+        "The number of replicas of the partition that stores committed offsets (log mode). Its leader "
+            + "coordinates all consumer groups.",
+        Min = "1",
+        Default = "3, or the number of brokers if that is less"
+    )]
+    public int? OffsetReplicas { get; init; }
+
+    [Option(
+        "The number of replicas of the partition that stores the state of transactions (log mode).",
+        Min = "1",
+        Default = "3, or the number of brokers if that is less"
+    )]
+    public int? TransactionReplicas { get; init; }
+
+    [Option(
         "Whether an out-of-sync replica can become leader if no in-sync replica is available, which can "
             + "lose committed records (log mode).",
         Default = "false"

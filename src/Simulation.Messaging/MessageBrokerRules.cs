@@ -93,6 +93,8 @@ internal static class MessageBrokerRules
             RetentionCheck = options.RetentionCheck ?? defaults.RetentionCheck,
             Replicas = options.Replicas ?? defaults.Replicas,
             MinInSync = options.MinInSync ?? defaults.MinInSync,
+            OffsetReplicas = options.OffsetReplicas ?? defaults.OffsetReplicas,
+            TransactionReplicas = options.TransactionReplicas ?? defaults.TransactionReplicas,
             IsUnclean = options.UncleanElection ?? defaults.IsUnclean,
             LagMax = options.LagMax ?? defaults.LagMax,
             ReplicaFetchTimeout = options.ReplicaFetchTimeout ?? defaults.ReplicaFetchTimeout,
@@ -240,6 +242,8 @@ internal static class MessageBrokerRules
         [
             ("partitions", options.Partitions is not null),
             ("min-in-sync", options.MinInSync is not null),
+            ("offset-replicas", options.OffsetReplicas is not null),
+            ("transaction-replicas", options.TransactionReplicas is not null),
             ("unclean-election", options.UncleanElection is not null),
             ("lag-max", options.LagMax is not null),
             ("replica-fetch-timeout", options.ReplicaFetchTimeout is not null),

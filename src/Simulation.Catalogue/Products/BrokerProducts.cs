@@ -46,6 +46,8 @@ internal static class BrokerProducts
                         Equivalent("default.replication.factor", "replicas"),
                         Equivalent("replication-factor", "replicas"),
                         Equivalent("min.insync.replicas", "min-in-sync"),
+                        Equivalent("offsets.topic.replication.factor", "offset-replicas"),
+                        Equivalent("transaction.state.log.replication.factor", "transaction-replicas"),
                         Equivalent("unclean.leader.election.enable", "unclean-election"),
                         Equivalent("replica.lag.time.max.ms", "lag-max", "ms"),
                         Equivalent("replica.socket.timeout.ms", "replica-fetch-timeout", "ms"),
@@ -104,8 +106,6 @@ internal static class BrokerProducts
                             "auto.leader.rebalance.enable",
                             "leader.imbalance.check.interval.seconds",
                             "num.replica.fetchers",
-                            "offsets.topic.replication.factor",
-                            "transaction.state.log.replication.factor",
                             "transaction.state.log.min.isr",
                             "group.initial.rebalance.delay.ms"
                         ),

@@ -154,7 +154,10 @@ internal sealed class DeployedStore
                     Count("num.partitions", max: OperatorReader.PartitionsMax),
                     Count("default.replication.factor"),
                     Count("min.insync.replicas")
-                ),
+                )
+                {
+                    OffsetCopies = Count("offsets.topic.replication.factor"),
+                },
             };
         }
 

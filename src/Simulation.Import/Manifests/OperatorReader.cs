@@ -182,7 +182,10 @@ internal static class OperatorReader
                 Declared(config, "num.partitions", max: PartitionsMax),
                 Declared(config, "default.replication.factor"),
                 Declared(config, "min.insync.replicas")
-            ),
+            )
+            {
+                OffsetCopies = Declared(config, "offsets.topic.replication.factor"),
+            },
             Topics = byName,
         };
         return new(cluster)

@@ -102,7 +102,13 @@ internal sealed record ArbiterCount(Sourced<int>? Count = null)
 /// <summary>The settings of a topic or queue. A null setting is in no input.</summary>
 internal sealed record TopicModel(Sourced<int>? Partitions, Sourced<int>? Copies, Sourced<int>? MinInSync)
 {
+    /// <summary>The copies of the partition that stores the consumers' offsets.</summary>
+    public Sourced<int>? OffsetCopies { get; init; }
+
     /// <summary>Returns these settings, completed from others.</summary>
     public TopicModel Over(TopicModel defaults) =>
-        new(Partitions ?? defaults.Partitions, Copies ?? defaults.Copies, MinInSync ?? defaults.MinInSync);
+        new(Partitions ?? defaults.Partitions, Copies ?? defaults.Copies, MinInSync ?? defaults.MinInSync)
+        {
+            OffsetCopies = OffsetCopies ?? defaults.OffsetCopies,
+        };
 }

@@ -135,6 +135,14 @@ internal sealed class BrokerWriter(
             _text.Line(4, $"min-in-sync: {inSync}", settings.MinInSync!.Origin);
         }
 
+        if (
+            settings.OffsetCopies is { } offsets
+            && offsets.Value < Math.Min(UsualCopies, topic.Service.Replicas.Value)
+        )
+        {
+            _text.Line(4, $"offset-replicas: {offsets.Value}", offsets.Origin);
+        }
+
         if (store.Product.Value != StoreProduct.Kafka)
         {
             _text.Line(4, "flush: always");

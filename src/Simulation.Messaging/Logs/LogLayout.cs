@@ -11,8 +11,6 @@ namespace Simulation.Messaging.Logs;
 /// <summary>The configuration shared by all brokers and clients of a log.</summary>
 internal sealed class LogLayout
 {
-    private const int InternalReplicas = 3;
-
     /// <summary>Kafka's <c>transaction.state.log.min.isr</c>.</summary>
     private const int InternalMinInSync = 2;
 
@@ -79,9 +77,6 @@ internal sealed class LogLayout
     public int TransactionsPartition => Options.Partitions + 1;
 
     /// <summary>Assigns replicas to brokers and returns the initial metadata.</summary>
-    /// <remarks>
-    /// The two internal partitions have 3 replicas, like <c>offsets.topic.replication.factor</c>.
-    /// </remarks>
     public static ClusterImage CreateMetadata(LogOptions options, IReadOnlyList<Node> brokers)
     {
         var placement = new ReplicaPlacement(brokers, options.Placement);
@@ -90,8 +85,17 @@ internal sealed class LogLayout
             options.Replicas,
             []
         );
+        IReadOnlyList<IReadOnlyList<int>> own = placement.ChooseGroups(
+            2,
+            Math.Max(options.OffsetReplicas, options.TransactionReplicas),
+            topic
+        );
         var image = ClusterImage.Initial(
-            [.. topic, .. placement.ChooseGroups(2, InternalReplicas, topic)],
+            [
+                .. topic,
+                [.. own[0].Take(options.OffsetReplicas)],
+                [.. own[1].Take(options.TransactionReplicas)],
+            ],
             brokers.Count
         );
         return image with

@@ -80,6 +80,10 @@ internal sealed record LogOptions
 
     public int MinInSync { get; init; } = 1;
 
+    public int OffsetReplicas { get; init; } = 3;
+
+    public int TransactionReplicas { get; init; } = 3;
+
     public bool IsUnclean { get; init; }
 
     public bool HasEligibleLeaders { get; init; }

@@ -38,6 +38,16 @@ internal sealed class BatchSender
     /// <summary>Kafka's <c>retry.backoff.ms</c>, which also applies to metadata requests.</summary>
     private static readonly SimDuration MetadataPause = 100.Milliseconds;
 
+    /// <summary>The pause after a metadata request has failed, up to <c>retry.backoff.max.ms</c>.</summary>
+    private static readonly Backoff MetadataBackoff = new(
+        MetadataPause,
+        BackoffGrowth.Exponential,
+        1.Seconds
+    );
+
+    /// <summary>Kafka's <c>socket.connection.setup.timeout.ms</c> and its maximum.</summary>
+    private static readonly Backoff DialTimeout = new(10.Seconds, BackoffGrowth.Exponential, 30.Seconds);
+
     private readonly IBatchListener _listener;
     private readonly ProducerOptions _options;
     private readonly PartitionQueue[] _queues;
@@ -50,6 +60,9 @@ internal sealed class BatchSender
     private int _metadataBroker;
     private long _lastRequestNumber;
     private bool _isMetadataInFlight;
+    private bool _needsMetadata;
+    private int _metadataFailureCount;
+    private SimTime _metadataNotBefore;
 
     public BatchSender(
         IBatchListener listener,
@@ -84,7 +97,7 @@ internal sealed class BatchSender
     /// <summary>Handles a metadata response.</summary>
     public void Handle(ClusterImage image)
     {
-        _isMetadataInFlight = false;
+        (_isMetadataInFlight, _needsMetadata, _metadataFailureCount) = (false, false, 0);
         if (_image is null || image.Version >= _image.Version)
         {
             _image = image;
@@ -115,7 +128,7 @@ internal sealed class BatchSender
             return;
         }
 
-        link.FailureCount = 0;
+        (link.FailureCount, link.DialTimeoutCount) = (0, 0);
         link.InFlight.Dequeue();
         for (int place = 0; place < sent.Batches.Count; place++)
         {
@@ -163,8 +176,9 @@ internal sealed class BatchSender
     {
         foreach (BrokerLink link in _links)
         {
-            if (link.InFlight.TryPeek(out SentRequest? oldest) && oldest.Due <= Monotonic)
+            if (link.Due <= Monotonic)
             {
+                link.DialTimeoutCount += link.IsDialing ? 1 : 0;
                 link.Connection?.Close();
                 OnDisconnected(link);
             }
@@ -252,8 +266,7 @@ internal sealed class BatchSender
         }
 
         var request = new ProduceRequest(++_lastRequestNumber, _options.Acks, contents);
-        link.Connection ??= _context.Connect(link.Broker);
-        link.Connection.Send(request);
+        ConnectionOf(link).Send(request);
         if (_options.Acks == ProducerAcks.None)
         {
             batches.ForEach(batch => _listener.OnAppended(batch, -1));
@@ -261,9 +274,9 @@ internal sealed class BatchSender
         }
 
         link.InFlight.Enqueue(new SentRequest(request, batches, now + _options.AttemptTimeout));
-        if (!_requestTimer.IsSet)
+        if (link.InFlight.Count == 1)
         {
-            _requestTimer.Set(_options.AttemptTimeout);
+            SetRequestTimer();
         }
     }
 
@@ -319,7 +332,6 @@ internal sealed class BatchSender
     /// <summary>Handles a lost connection by retrying the batches in flight.</summary>
     private void OnDisconnected(BrokerLink link)
     {
-        link.WasRefused = link.Connection?.Cause == ResetCause.Refused;
         link.Connection = null;
         link.NotBefore = Monotonic + ReconnectBackoff.DelayAfter(link.FailureCount++, _context.Random);
         while (link.InFlight.TryDequeue(out SentRequest? sent))
@@ -337,7 +349,26 @@ internal sealed class BatchSender
             _metadataBroker = (_metadataBroker + 1) % _links.Length;
         }
 
+        if (_needsMetadata)
+        {
+            // This is longer than the reconnect backoff, so a dead leader is dialled again before another broker.
+            _metadataNotBefore =
+                Monotonic + MetadataBackoff.DelayAfter(++_metadataFailureCount, _context.Random);
+        }
+
         RequestMetadata();
+    }
+
+    private Connection ConnectionOf(BrokerLink link)
+    {
+        if (link.Connection is null)
+        {
+            link.Connection = _context.Connect(link.Broker);
+            link.DialEndsAt = Monotonic + DialTimeout.DelayAfter(link.DialTimeoutCount, _context.Random);
+            SetRequestTimer();
+        }
+
+        return link.Connection;
     }
 
     private void Retry(ProducerBatch batch)
@@ -346,32 +377,44 @@ internal sealed class BatchSender
         _queues[batch.Partition].Requeue(batch);
     }
 
-    /// <summary>
-    /// Requests metadata from the broker with the fewest requests in flight, which is the most likely to be
-    /// alive. A broker that refuses connections is skipped until its backoff ends.
-    /// </summary>
     private void RequestMetadata()
     {
+        _needsMetadata = true;
         if (_isMetadataInFlight)
         {
             return;
         }
 
-        BrokerLink? link = _links
-            .Skip(_metadataBroker)
-            .Concat(_links.Take(_metadataBroker))
-            .Where(one => !one.WasRefused || one.NotBefore <= Monotonic)
-            .MinBy(one => one.InFlight.Count);
-        if (link is null)
+        if (Monotonic < _metadataNotBefore || ChooseMetadataLink() is not { } link)
         {
             _metadataTimer.Set(MetadataPause);
             return;
         }
 
         (_isMetadataInFlight, _metadataBroker) = (true, link.Broker);
-        link.Connection ??= _context.Connect(link.Broker);
-        link.Connection.Send(new MetadataRequest());
+        ConnectionOf(link).Send(new MetadataRequest());
         _metadataTimer.Set(_options.AttemptTimeout);
+    }
+
+    /// <summary>
+    /// Returns the open connection with the fewest requests in flight. Without one, the client dials another broker
+    /// only while no dial is in progress.
+    /// </summary>
+    /// <remarks>Source: <c>leastLoadedNode</c> in Kafka's <c>NetworkClient</c>.</remarks>
+    private BrokerLink? ChooseMetadataLink()
+    {
+        BrokerLink[] links = [.. _links[_metadataBroker..], .. _links[.._metadataBroker]];
+        return links
+            .Where(one =>
+                one is { Connection: not null, IsDialing: false }
+                && one.InFlight.Count < _options.InFlightPerBroker
+            )
+            .MinBy(one => one.InFlight.Count)
+            ?? (
+                Array.Exists(links, one => one.IsDialing)
+                    ? null
+                    : Array.Find(links, one => one.Connection is null && one.NotBefore <= Monotonic)
+            );
     }
 
     private void SetRequestTimer()
@@ -379,7 +422,7 @@ internal sealed class BatchSender
         SimTime next = SimTime.MaxValue;
         foreach (BrokerLink link in _links)
         {
-            next = Earlier(next, link.InFlight.TryPeek(out SentRequest? oldest) ? oldest.Due : next);
+            next = Earlier(next, link.Due);
         }
 
         if (next != SimTime.MaxValue)

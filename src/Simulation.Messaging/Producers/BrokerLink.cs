@@ -11,11 +11,23 @@ internal sealed class BrokerLink(int broker)
 
     public Connection? Connection { get; set; }
 
+    /// <summary>Whether a connection is being established.</summary>
+    public bool IsDialing => Connection?.Sender.IsInHandshake == true;
+
+    /// <summary>The time at which the latest dial is abandoned.</summary>
+    public SimTime DialEndsAt { get; set; }
+
+    /// <summary>The number of consecutive dials that have timed out.</summary>
+    public int DialTimeoutCount { get; set; }
+
+    /// <summary>The time at which the dial or the oldest request times out, or the maximum if there is none.</summary>
+    public SimTime Due =>
+        IsDialing ? DialEndsAt
+        : InFlight.TryPeek(out SentRequest? oldest) ? oldest.Due
+        : SimTime.MaxValue;
+
     /// <summary>The earliest time to reconnect.</summary>
     public SimTime NotBefore { get; set; }
-
-    /// <summary>Whether the broker refused the last connection, which it does without any delay.</summary>
-    public bool WasRefused { get; set; }
 
     /// <summary>The number of consecutive connection failures.</summary>
     public int FailureCount { get; set; }
