@@ -21,6 +21,11 @@ internal sealed record PeerLinks(PeerLink Link, Func<IEnumerable<LinkEnds>> Conn
     /// <summary>Whether a server that gains or loses the leadership makes new connections.</summary>
     public bool EndWithRole { get; init; }
 
+    /// <summary>
+    /// Called when a link resumes late, with the time at which its path had opened. It is for reports.
+    /// </summary>
+    public Action<LinkEnds, SimTime>? OnLate { get; init; }
+
     /// <summary>Returns the links of a group in which every server dials every other.</summary>
     public static PeerLinks Among(PeerLink link, IReadOnlyList<ProcessRef> servers) =>
         new(link, () =>
@@ -183,6 +188,7 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
 
         if (IsSilent(stall.Ends))
         {
+            stall.OpenSince = null;
             return true;
         }
 
@@ -195,7 +201,12 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
         SimTime attempt = stall.Since + stall.Links.Link.AttemptAtOrAfter(Now - stall.Since);
         if (attempt > Now)
         {
+            stall.OpenSince ??= Now;
             WakeAt(attempt);
+        }
+        else if (stall.OpenSince is { } opened)
+        {
+            stall.Links.OnLate?.Invoke(stall.Ends, opened);
         }
 
         return attempt > Now;
@@ -252,6 +263,9 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
     {
         /// <summary>Whether a change of roles has made the connection obsolete.</summary>
         public bool IsReplaced { get; set; }
+
+        /// <summary>The time at which the path opened, or null while it is silent.</summary>
+        public SimTime? OpenSince { get; set; }
 
         public List<Packet> Buffered { get; } = [];
 

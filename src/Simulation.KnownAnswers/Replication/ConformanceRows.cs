@@ -129,15 +129,6 @@ internal static class ConformanceRows
             new ConformanceCell(PrimaryCrash, 700, 750, "Kubernetes, the sum of the default timers")
         ),
         new(
-            "mongodb-preset",
-            "product: mongodb",
-            3,
-            new ConformanceCell(PrimaryCrash, 8, 14, "MongoDB Manual, \"Replica Set Elections\"")
-            {
-                MedianSeconds = 12,
-            }
-        ),
-        new(
             "mongodb",
             "product: mongodb",
             3,

@@ -90,8 +90,7 @@ internal sealed class BatchSender
     /// <summary>Requests metadata from the given bootstrap broker.</summary>
     public void Begin(int first)
     {
-        _metadataBroker = first % _links.Length;
-        RequestMetadata();
+        AskForMetadata(_links[first % _links.Length]);
     }
 
     /// <summary>Handles a metadata response.</summary>
@@ -391,6 +390,19 @@ internal sealed class BatchSender
             return;
         }
 
+        if (link is { Connection: null, LedPartitions.Count: > 0 })
+        {
+            // The batches that wait for this broker fill the new connection first.
+            ConnectionOf(link);
+            _metadataTimer.Set(MetadataPause);
+            return;
+        }
+
+        AskForMetadata(link);
+    }
+
+    private void AskForMetadata(BrokerLink link)
+    {
         (_isMetadataInFlight, _metadataBroker) = (true, link.Broker);
         ConnectionOf(link).Send(new MetadataRequest());
         _metadataTimer.Set(_options.AttemptTimeout);
@@ -410,11 +422,17 @@ internal sealed class BatchSender
                 && one.InFlight.Count < _options.InFlightPerBroker
             )
             .MinBy(one => one.InFlight.Count)
-            ?? (
-                Array.Exists(links, one => one.IsDialing)
-                    ? null
-                    : Array.Find(links, one => one.Connection is null && one.NotBefore <= Monotonic)
-            );
+            ?? ChooseUnconnected();
+    }
+
+    private BrokerLink? ChooseUnconnected()
+    {
+        BrokerLink[] free = Array.FindAll(_links, one =>
+            one.Connection is null && one.NotBefore <= Monotonic
+        );
+        return free is [] || Array.Exists(_links, one => one.IsDialing)
+            ? null
+            : free[_context.Random.NextBelow(free.Length)];
     }
 
     private void SetRequestTimer()

@@ -10,7 +10,7 @@ internal static class GroupLinks
     {
         if (rules.ReplicationLink is { } replication)
         {
-            StalledLinks.Register(
+            ServerLinks.Register(
                 world,
                 new(replication, () => OfBackups(world, group)) { EndWithRole = true }
             );
@@ -21,7 +21,7 @@ internal static class GroupLinks
             return;
         }
 
-        StalledLinks.Register(
+        ServerLinks.Register(
             world,
             new(monitoring, () =>
                 arbiter.Members.SelectMany(monitor =>
@@ -34,7 +34,7 @@ internal static class GroupLinks
         );
         if (group.ArbiterIndex == 0)
         {
-            StalledLinks.Register(world, PeerLinks.Among(monitoring, arbiter.Members));
+            ServerLinks.Register(world, PeerLinks.Among(monitoring, arbiter.Members));
         }
     }
 

@@ -63,6 +63,20 @@ internal sealed class NearestReads
         }
     }
 
+    /// <summary>Counts the time that a read has waited in vain as the latency of each silent replica.</summary>
+    public void OnTimeout(QuorumRequest request)
+    {
+        if (!request.HasRepliedToClient)
+        {
+            OnEnded(request);
+        }
+
+        foreach (int replica in request.ReadAt is null ? [] : request.UnresponsiveReplicas())
+        {
+            _snitch?.Add(replica, _context.Monotonic - request.ReadAt!.Value, _context.Monotonic);
+        }
+    }
+
     private void Send(QuorumRequest read, List<int> targets)
     {
         read.Spares = [.. read.Spares.Where(spare => !targets.Contains(spare))];

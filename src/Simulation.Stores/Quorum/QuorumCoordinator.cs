@@ -413,11 +413,7 @@ internal sealed class QuorumCoordinator
             return;
         }
 
-        if (!coordination.HasRepliedToClient)
-        {
-            _nearestReads?.OnEnded(coordination);
-        }
-
+        _nearestReads?.OnTimeout(coordination);
         if (coordination is { HasRepliedToClient: false, Step: { } step })
         {
             step.OnTimeout();

@@ -73,7 +73,7 @@ internal static class QuorumStore
         resharder?.Processes = replicas;
         if (options.Rules.Link is { } link)
         {
-            StalledLinks.Register(deployment.World, PeerLinks.Among(link, replicas));
+            ServerLinks.Register(deployment.World, PeerLinks.Among(link, replicas));
         }
 
         foreach (ProcessRef replica in options.SyncInterval is null ? [] : replicas)

@@ -95,7 +95,7 @@ internal static class RaftStore
         }) { CanChange = bound is null && options.Layout is null };
         if (options.Rules?.Link is { } link)
         {
-            StalledLinks.Register(deployment.World, PeerLinks.Among(link, group.Replicas));
+            ServerLinks.Register(deployment.World, PeerLinks.Among(link, group.Replicas));
         }
 
         return group.Replicas;
