@@ -73,10 +73,10 @@ internal sealed class QuorumRequest(
 
     public bool IsRepair => Repaired is not null;
 
-    /// <summary>Whether the client has received a reply.</summary>
     /// <summary>The time at which a read was sent to the nearest replicas, or null for any other request.</summary>
     public SimTime? ReadAt { get; set; }
 
+    /// <summary>Whether the client has received a reply.</summary>
     public bool HasRepliedToClient { get; set; }
 
     public bool HasQuorum =>
