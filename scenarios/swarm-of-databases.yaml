@@ -58,6 +58,9 @@ designs:
       regions: {eu: {zones: [a, b, c]}, asia: {zones: [a, b, c]}}
       links: [{between: [us, eu], latency: 35ms}, {between: [us, asia], latency: 75ms}, {between: [eu, asia], latency: 105ms}]
     workload: [{name: users, clients: {eu: 2, asia: 2}, reads: {from: nearest}}]
+  statefulset:
+    components: {db: {product: kubernetes-eviction}}
+    params: {guarantee: "lost_writes == 0"}
   mysql:
     components: {db: {product: mysql-orchestrator}}
   redis-sentinel:

@@ -3,6 +3,7 @@ using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Stores;
 using Simulation.Kernel;
+using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Messaging.Groups;
@@ -46,6 +47,7 @@ internal static class PartitionedLog
         }
 
         DeployControllers(deployment, layout, masters, controllers);
+        RegisterLinks(world, layout);
         RecordPlacement(deployment, layout, nodes, masters);
         world.Install(PartName(deployment.Name), layout);
         Dictionary<string, int[]> homes = Enumerable
@@ -171,5 +173,17 @@ internal static class PartitionedLog
                 (place, peers) => new Controller(place, peers, cluster, layout.InitialMetadata)
             )
         );
+    }
+
+    /// <summary>A broker learns that it was replaced only when its connection to the controllers resumes.</summary>
+    private static void RegisterLinks(World world, LogLayout layout)
+    {
+        // These are controller.quorum.request.timeout.ms, and socket.connection.setup.timeout.ms with its maximum.
+        var link = new PeerLink(GiveUp: 2.Seconds, Redial: 10.Seconds) { RedialMax = 30.Seconds, IdleMax = 500.Milliseconds };
+        ServerLinks.Register(
+            world,
+            new(link, () => layout.Brokers.SelectMany(broker => layout.Controllers.Select(one => new LinkEnds(broker, one))))
+        );
+        ServerLinks.Register(world, PeerLinks.Among(link, layout.Controllers));
     }
 }

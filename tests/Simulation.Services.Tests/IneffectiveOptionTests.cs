@@ -15,8 +15,8 @@ public sealed class IneffectiveOptionTests
     [InlineData("mesh, of: [api], locality: true", "'locality' has no effect")]
     [InlineData("mesh, of: [api], like: envoy, outliers: {}, locality: false", "'locality' has no effect")]
     [InlineData("mesh, of: [api], retries: {per-try-timeout: 1s}", "is not retried")]
-    [InlineData("mesh, of: [api], like: envoy, retries: {max: 2}", "not by the real proxy")]
-    [InlineData("mesh, of: [api], like: linkerd, retry.linkerd.io/limit: 2", "not by the real proxy")]
+    [InlineData("mesh, of: [api], like: envoy, retries: {max: 2}", "retries no server error")]
+    [InlineData("mesh, of: [api], like: linkerd, retry.linkerd.io/limit: 2", "retries no server error")]
     [InlineData("service, autoscale: {target: {}, max: 2}", "needs a target")]
     public void Option_without_effect_is_reported(string component, string expected) =>
         Assert.Contains(expected, Assert.Single(Messages(component)), StringComparison.Ordinal);

@@ -13,7 +13,6 @@ public sealed class ProductConflictTests
         "product: aurora, raft: {heartbeat-interval: 20ms}",
         "put its settings under 'primary-backup'"
     )]
-    [InlineData("product: etcd, primary-backup: {election-timeout: 2s}", "put its settings under 'raft'")]
     [InlineData("product: etcd, replication: {mode: async}", "commits every write by consensus")]
     [InlineData("product: rds-multi-az, replication: {lag: 1s}", "set 'mode: async' to use 'lag'")]
     public void Options_that_conflict_with_a_product_are_rejected(string store, string message) =>

@@ -159,8 +159,8 @@ internal static class SoftwareFigures
             {
                 Tolerance = (0.15, 0.1),
             },
-            // Sentinels reach the old primary only at their next TCP retry, up to 3.2 s after the partition heals. The
-            // model omits this delay, so Redis loses about 10% more.
+            // Sentinels reach the old primary at their next dial. The recording's connections were younger than 15 s, so
+            // they were given up later than the model's, and its count is a lower bound.
             new(
                 "real-redis-sentinel",
                 LostWritesName,
@@ -172,7 +172,7 @@ internal static class SoftwareFigures
                 )
             )
             {
-                Tolerance = (0.08, 0.18),
+                Tolerance = (0.18, 0.08),
             },
         ];
 

@@ -1,3 +1,4 @@
+using Simulation.Kernel.Events;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
@@ -37,16 +38,47 @@ internal sealed class Flap(FlapOptions options) : MessageFault(options)
         };
 
     /// <inheritdoc/>
-    protected override PacketRule CreateRule(PacketFilter filter, FaultContext context) =>
-        new FlapRule(options, filter, context);
+    protected override PacketRule CreateRule(PacketFilter filter, FaultContext context) 
+    {
+        var rule = new FlapRule(options, filter, context);
+        rule.ScheduleNextPhase();
+        return rule;
+    }
 
-    private sealed class FlapRule(FlapOptions options, PacketFilter filter, FaultContext context) : PacketRule
+    private sealed class FlapRule(FlapOptions options, PacketFilter filter, FaultContext context) : PacketRule, IEventTarget
     {
         private readonly FaultEffect.Tally _droppedTally = context.Effect.Of(
             "message dropped",
             "messages dropped"
         );
         private readonly SimTime _start = context.World.Loop.Now;
+
+        private readonly long _downNanoseconds = (long)(
+            (Int128)options.Period.Nanoseconds * options.Duty.Millionths / 1_000_000
+        );
+
+        internal override bool SilencesConnections =>
+            _downNanoseconds >= TcpSchedule.WaitAfter(0, isDial: false).Nanoseconds;
+
+        /// <summary>Lets the links between servers stall and resume with each phase.</summary>
+        public void ScheduleNextPhase()
+        {
+            if (SilencesConnections)
+            {
+                SimTime now = context.World.Loop.Now;
+                long end = IsDown(now) ? _downNanoseconds : options.Period.Nanoseconds;
+                context.World.Loop.After(new SimDuration(end - PhaseAt(now)), this, null, null, 0);
+            }
+        }
+
+        void IEventTarget.Fire(object? message, object? sender, long tag)
+        {
+            if (context.World.Network.Rules.Contains(this))
+            {
+                context.World.ActiveFaults.OnChanged();
+                ScheduleNextPhase();
+            }
+        }
 
         public override bool Blocks(in Packet packet) =>
             filter.Matches(packet) && IsDown(context.World.Loop.Now);
@@ -62,11 +94,8 @@ internal sealed class Flap(FlapOptions options) : MessageFault(options)
             return PacketFate.Drop("line down");
         }
 
-        private bool IsDown(SimTime now)
-        {
-            long period = options.Period.Nanoseconds;
-            return (now - _start).Nanoseconds % period
-                < (long)((Int128)period * options.Duty.Millionths / 1_000_000);
-        }
+        private bool IsDown(SimTime now) => PhaseAt(now) < _downNanoseconds;
+
+        private long PhaseAt(SimTime now) => (now - _start).Nanoseconds % options.Period.Nanoseconds;
     }
 }

@@ -25,6 +25,9 @@ public abstract class PacketRule
     /// <summary>Whether the packets that the rule blocks are delivered later.</summary>
     internal virtual bool HoldsPackets => false;
 
+    /// <summary>Whether a blocked connection hears nothing, for long enough that TCP backs off.</summary>
+    internal virtual bool SilencesConnections => !SendsRefusals && !HoldsPackets;
+
     /// <summary>Whether the sender of a packet that the rule blocks gets a refusal instead of no response.</summary>
     internal virtual bool SendsRefusals => false;
 }

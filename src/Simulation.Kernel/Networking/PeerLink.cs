@@ -7,6 +7,9 @@ namespace Simulation.Kernel.Networking;
 /// <param name="Redial">The time after which it abandons a dial and starts another.</param>
 internal sealed record PeerLink(SimDuration GiveUp, SimDuration Redial)
 {
+    /// <summary>The limit up to which each abandoned dial doubles the time of the next.</summary>
+    public SimDuration RedialMax { get; init; } = Redial;
+
     /// <summary>The longest time without traffic. The silence starts with the first segment after a cut.</summary>
     public SimDuration IdleMax { get; init; }
 
@@ -20,11 +23,12 @@ internal sealed record PeerLink(SimDuration GiveUp, SimDuration Redial)
             return SimDuration.Min(TcpSchedule.RepeatAtOrAfter(elapsed, isDial: false), GiveUp);
         }
 
-        var dialling = new SimDuration((elapsed - GiveUp).Nanoseconds % Redial.Nanoseconds);
-        return dialling == SimDuration.Zero
-            ? elapsed
-            : elapsed
-                - dialling
-                + SimDuration.Min(TcpSchedule.RepeatAtOrAfter(dialling, isDial: true), Redial);
+        (SimDuration start, SimDuration length) = (GiveUp, Redial);
+        while (start + length < elapsed)
+        {
+            (start, length) = (start + length, SimDuration.Min(length * 2, RedialMax));
+        }
+
+        return start + SimDuration.Min(TcpSchedule.RepeatAtOrAfter(elapsed - start, isDial: true), length);
     }
 }

@@ -57,6 +57,8 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
     private readonly HashSet<SimTime> _wakeUps = [];
     private bool _isInNetwork;
     private bool _isReviewing;
+    private SimTime? _roleChangedAt;
+    private SimTime? _resumedLateAt;
 
     private StalledLinks(World world)
     {
@@ -78,6 +80,11 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
 
         rule._registered.Add(links);
     }
+
+    /// <summary>Returns whether a link with an open path has waited for its next attempt since a time.</summary>
+    public static bool HaveWaitedSince(World world, SimTime time) =>
+        world.Installed<StalledLinks>(PartName) is { } rule
+        && (rule._resumedLateAt > time || rule._stalls.Values.Any(stall => stall.OpenSince is not null));
 
     public override bool Blocks(in Packet packet) => _stalls.ContainsKey(KeyOf(packet.Source, packet.Target));
 
@@ -109,13 +116,16 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
 
     private void OnRoleChanged(ProcessRef process)
     {
+        _roleChangedAt = Now;
         foreach (Stall stall in _stalls.Values)
         {
-            if (stall.Links.EndWithRole && (stall.Ends.Dialer == process || stall.Ends.Listener == process))
-            {
-                stall.IsReplaced = true;
-                WakeAt(Now);
-            }
+            stall.IsReplaced |=
+                stall.Links.EndWithRole && (stall.Ends.Dialer == process || stall.Ends.Listener == process);
+        }
+
+        if (_stalls.Count > 0)
+        {
+            WakeAt(Now);
         }
     }
 
@@ -173,14 +183,20 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
             if (!_stalls.ContainsKey(key) && HasConnection(links, ends) && IsSilent(ends))
             {
                 var idle = new SimDuration(_random.NextBelow(links.Link.IdleMax.Nanoseconds + 1));
-                _stalls.Add(key, new Stall(links, ends, Now + idle));
+                _stalls.Add(key, new Stall(links, ends, Now + idle) { IsNew = IsNew(links, ends) });
             }
         }
     }
 
+    /// <summary>Returns whether a link has just come about, through a change of roles or its dialer's start.</summary>
+    private bool IsNew(PeerLinks links, LinkEnds ends) =>
+        (links.EndWithRole && _roleChangedAt == Now)
+        || (ends.Dialer.Node.Outages is [.., var outage] && outage.End == Now);
+
     /// <summary>Returns whether a stall goes on, and schedules the attempt that can end it.</summary>
     private bool Lasts(Stall stall)
     {
+        stall.IsReplaced |= stall.Links.EndWithRole && !stall.Links.Connected().Contains(stall.Ends);
         if (stall.IsReplaced || !HasConnection(stall.Links, stall.Ends))
         {
             return false;
@@ -192,9 +208,9 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
             return true;
         }
 
-        if (Now <= stall.Since)
+        if (stall.IsNew || Now <= stall.Since)
         {
-            // Nothing was sent during the cut.
+            // Nothing was sent on a connection during the cut.
             return false;
         }
 
@@ -206,6 +222,7 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
         }
         else if (stall.OpenSince is { } opened)
         {
+            _resumedLateAt = Now;
             stall.Links.OnLate?.Invoke(stall.Ends, opened);
         }
 
@@ -228,7 +245,7 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
         return ends.Listener.Node.IsMachineDown
             || _world.Network.Rules.Any(rule =>
                 rule != this
-                && rule is { SendsRefusals: false, HoldsPackets: false }
+                && rule.SilencesConnections
                 && (rule.Blocks(there) || rule.Blocks(back))
             );
     }
@@ -261,6 +278,9 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
 
     private sealed record Stall(PeerLinks Links, LinkEnds Ends, SimTime Since)
     {
+        /// <summary>Whether the path was silent before the ends had a connection.</summary>
+        public bool IsNew { get; init; }
+
         /// <summary>Whether a change of roles has made the connection obsolete.</summary>
         public bool IsReplaced { get; set; }
 

@@ -124,7 +124,7 @@ internal static class ConformanceRows
         ),
         new(
             "kubernetes-eviction",
-            "kind: kv-store, failover: kubernetes-eviction",
+            "product: kubernetes-eviction",
             3,
             new ConformanceCell(PrimaryCrash, 700, 750, "Kubernetes, the sum of the default timers")
         ),

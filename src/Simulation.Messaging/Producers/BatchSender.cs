@@ -110,6 +110,7 @@ internal sealed class BatchSender
             }
         }
 
+        Array.ForEach(_links, ReleaseMovedBatches);
         bool isWhole = _links.Sum(link => link.LedPartitions.Count) == _image.TopicPartitions;
         _metadataTimer.Set(isWhole ? _options.MetadataMaxAge : MetadataPause);
         Drain();
@@ -163,11 +164,15 @@ internal sealed class BatchSender
     {
         if (_isMetadataInFlight)
         {
-            _isMetadataInFlight = false;
-            _metadataBroker = (_metadataBroker + 1) % _links.Length;
+            // Any request that times out closes its connection.
+            _links[_metadataBroker].Connection?.Close();
+            OnDisconnected(_links[_metadataBroker]);
+        }
+        else
+        {
+            RequestMetadata();
         }
 
-        RequestMetadata();
         Drain();
     }
 
@@ -356,6 +361,19 @@ internal sealed class BatchSender
         }
 
         RequestMetadata();
+    }
+
+    /// <summary>A batch that waits for a dial is not sent yet, so it follows its partition to a new leader.</summary>
+    private void ReleaseMovedBatches(BrokerLink link)
+    {
+        if (
+            link.IsDialing
+            && link.InFlight.Any(sent => sent.Batches.Any(batch => !link.LedPartitions.Contains(_queues[batch.Partition])))
+        )
+        {
+            link.Connection!.Close();
+            OnDisconnected(link);
+        }
     }
 
     private Connection ConnectionOf(BrokerLink link)

@@ -3,6 +3,7 @@ using Simulation.Components.Stores;
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Faults;
+using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Measurement.Facts;
@@ -97,7 +98,10 @@ internal static class SettlingPhase
         {
             int changes = CountChanges(truths);
             world.RunUntil(world.Loop.Now + QuietPeriod);
-            isQuiet = CountChanges(truths) == changes && (period >= periodsMin || !IsDiverged());
+            isQuiet =
+                CountChanges(truths) == changes
+                && (period >= periodsMin || !IsDiverged())
+                && !HasRecentStall(world);
         }
 
         if (whenSettled is not null && (isQuiet || !IsDiverged()))
@@ -115,8 +119,12 @@ internal static class SettlingPhase
         IEnumerable<int> replicas
     ) =>
         faults.Any(fault => IsRecent(fault.Activations, world.Loop.Now))
+        || HasRecentStall(world)
         || (faults.Count > 0 && ApplyBacklogs.Of(world).Exist)
         || replicas.Any(replica => IsRecent(world.Topology.Nodes[replica].Outages, world.Loop.Now));
+
+    private static bool HasRecentStall(World world) =>
+        StalledLinks.HaveWaitedSince(world, world.Loop.Now - QuietPeriod);
 
     private static bool IsRecent(IReadOnlyList<(SimTime Start, SimTime? End)> times, SimTime now) =>
         times is [.., var last] && (last.End is not { } end || now - end < QuietPeriod);

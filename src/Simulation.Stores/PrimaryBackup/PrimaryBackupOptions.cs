@@ -136,14 +136,7 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
             + "nothing (none), as in Redis with save \"\" and appendonly no. Writes wait for the disk only with log."
     )]
     [Decision]
-    public Persistence Persistence
-    {
-        get => ChosenPersistence ?? Persistence.Log;
-        init => ChosenPersistence = value;
-    }
-
-    /// <summary>The value of <see cref="Persistence"/>, or null if a product may choose it.</summary>
-    internal Persistence? ChosenPersistence { get; init; }
+    public Persistence Persistence { get; init; } = Persistence.Log;
 
     [Option(
         "How often the log is synced in the background, as with Redis's appendfsync everysec. A power failure "

@@ -93,11 +93,11 @@ internal static class Cassandra
                         + "proposing a change, it is refused, whereas Cassandra reports a timeout."
                 ),
                 Approximation(
-                    "A bootstrap or decommission streams after a wait of 30 s, but all nodes learn of it at once. "
+                    "A bootstrap or decommission streams after ring_delay_ms, but all nodes learn of it at once. "
                         + "It is cancelled if a streaming node goes down, and waits during a partition."
                 ),
                 Approximation(
-                    "A node whose bootstrap has failed stays a pending replica until it has been silent for 30 s or "
+                    "A node whose bootstrap has failed stays a pending replica until it has been silent for that time or "
                         + "another move begins. A failed decommission leaves no pending replica."
                 ),
                 Approximation(
@@ -196,6 +196,7 @@ internal static class Cassandra
             {
                 Min = 1,
             },
+            Duration("ring_delay_ms", "30000", "ms", "How long a joining or leaving node waits before it streams, and how long a silent joining node stays pending."),
             Flag(
                 "hint_window_persistent_enabled",
                 "true",
@@ -358,7 +359,7 @@ internal static class Cassandra
             AbandonsMoves = true,
             HidesHints = true,
             RanksByLatency = true,
-            RingDelay = 30.Seconds,
+            RingDelay = values.Duration("ring_delay_ms"),
             BalancesTokens = true,
             DropsExpired = true,
             Driver = new(values.Flag(DcFailover), GossipSettleTime),

@@ -181,7 +181,10 @@ internal static class CockroachDb
             // The loop that sends a store's heartbeats once a second also syncs (storeliveness/support_manager.go).
             ProtocolRules = new RaftRules(
                 new DiskDependence(BlockingSync: 1.Seconds) { SyncsHeartbeats = true }
-            ),
+            )
+            {
+                WaitsForLeader = false,
+            },
             Keys = values.RunsTransactions() ? [("isolation", "serializable"), .. DeadlockKeys(values)] : [],
         };
     }

@@ -33,7 +33,7 @@ internal static class KubernetesEviction
                     "The volume is modelled as synchronous standbys on the other nodes, so all writes survive the move."
                 ),
             ],
-            Expand = _ => new(PrimaryBackupStore.Name, Options),
+            Expand = _ => new(PrimaryBackupStore.Name, Options) { Nodes = 3 },
         };
 
     private static PrimaryBackupOptions Options =>

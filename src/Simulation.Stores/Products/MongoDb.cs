@@ -334,8 +334,8 @@ internal static class MongoDb
             VotesAfterRestart = true,
             UsesWallClock = true,
             JournalInterval = values.Flag("j") ? null : 100.Milliseconds,
-            // Fitted to one recording.
-            RestartDelay = 400.Milliseconds,
+            // Fitted to two recordings.
+            RestartDelay = 500.Milliseconds,
             PreferredSource = values.Choice("readPreference") is "secondary" or "secondaryPreferred"
                 ? ReadFrom.Replica
                 : null,

@@ -73,10 +73,6 @@ internal static class RedisCluster
                     "The gossip that turns a suspicion into a failure takes a quarter of the node timeout, up "
                         + "to 1.5 s."
                 ),
-                Approximation(
-                    "A replica repeats a failed election within seconds, and a failed master that returns serves at "
-                        + "once. Redis waits for four and two node timeouts."
-                ),
                 Conditional(RedisServer.Restarts, StoreGaps.RedisLoading),
                 Conditional(
                     "A wiped node rejoins the cluster without an operator.",

@@ -150,7 +150,7 @@ internal sealed class RingResharder(
         if (change.Joins)
         {
             ProcessRef[] members = [.. Pool.Members.Select(member => Processes[member])];
-            World.Loop.After(SimDuration.Zero, new FailedJoin(World, Ring, Processes[change.Shard], members));
+            World.Loop.After(SimDuration.Zero, new FailedJoin(World, Ring, Processes[change.Shard], members, options.Rules.RingDelay));
         }
         else
         {

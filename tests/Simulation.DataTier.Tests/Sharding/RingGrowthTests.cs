@@ -9,7 +9,7 @@ namespace Simulation.DataTier.Tests.Sharding;
 public sealed class RingGrowthTests
 {
     private const string Generic = "kind: kv-store, protocol: quorum";
-    private const string Cassandra = "product: cassandra, consistency_level: QUORUM, commitlog_sync: batch";
+    private const string Cassandra = "product: cassandra, consistency_level: QUORUM, commitlog_sync: batch, ring_delay_ms: 0";
     private const string Database = Cassandra + ", kind: database";
     private const string OneCopy = Cassandra + ", replication_factor: 1";
     private const string NoRepair = ", hinted_handoff_enabled: false, read_repair: NONE";
@@ -173,7 +173,7 @@ public sealed class RingGrowthTests
         )
         {
             Load = Preloaded,
-            Seconds = 8,
+            Seconds = 9,
         }.Expect(
             "lost_writes == 0",
             done == 0 ? "never resharding-done" : "{that: never resharding-done, during: 0s..3s}"

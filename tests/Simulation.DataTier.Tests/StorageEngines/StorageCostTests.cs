@@ -58,7 +58,7 @@ public sealed class StorageCostTests
             Near("db.read-ios / db.reads", protocol == "quorum" ? 6 : 2)
         );
 
-    /// <summary>A lookup reads one page, and the tree's other levels add up to 10% of false positives.</summary>
+    /// <summary>A lookup reads one page. False positives of other levels add up to 10%, and speculation 1%.</summary>
     [Theory]
     [InlineData("ONE", 1)]
     [InlineData("QUORUM", 2)]
@@ -68,7 +68,7 @@ public sealed class StorageCostTests
             $"{Cassandra}, consistency_level: {level}, storage: {{{Uncached}}}",
             Reads,
             "",
-            [$"db.read-ios / db.reads >= {replicas}", $"db.read-ios / db.reads < {replicas}.{replicas}"]
+            [$"db.read-ios / db.reads >= {replicas}", $"db.read-ios / db.reads < {replicas * 111}%"]
         );
 
     /// <summary>Each of 500 writes of 1 KiB has an amplification of 33 on each replica.</summary>

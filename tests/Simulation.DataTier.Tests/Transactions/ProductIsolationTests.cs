@@ -187,7 +187,7 @@ public sealed class ProductIsolationTests(ITestOutputHelper output)
     [InlineData("product: patroni, isolation: read-uncommitted", "read-committed")]
     [InlineData("product: citus, isolation: serializable", "read-committed")]
     [InlineData("product: spanner, isolation: serializable", "strict-serializable")]
-    [InlineData("failover: patroni, isolation: repeatable-read", "repeatable-read")]
+    [InlineData("isolation: repeatable-read", "repeatable-read")]
     public void The_guarantee_follows_the_mechanism(string keys, string expected)
     {
         using var player = new ModelPlayer(keys);

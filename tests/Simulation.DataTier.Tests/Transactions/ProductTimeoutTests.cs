@@ -15,7 +15,7 @@ public sealed class ProductTimeoutTests
     [InlineData("product: mysql-orchestrator", 49, "ok")]
     [InlineData("product: mysql-orchestrator", 51, "error lock-timeout")]
     [InlineData("product: patroni, lock-timeout: 2s", 3, "error lock-timeout")]
-    [InlineData("failover: patroni, isolation: read-committed", 3, "error lock-timeout")]
+    [InlineData("replication: {mode: async}, isolation: read-committed", 3, "error lock-timeout")]
     public void A_lock_wait_ends_at_the_products_limit(string keys, int seconds, string expected) =>
         Assert.Equal(
             new(expected, expected == "ok" ? 3 : 2),

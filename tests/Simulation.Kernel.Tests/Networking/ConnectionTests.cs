@@ -96,15 +96,15 @@ public sealed class ConnectionTests
     }
 
     [Fact]
-    public void Lost_segment_is_resent_after_200_ms_without_fast_retransmit()
+    public void Lost_segment_is_resent_after_208_ms_without_fast_retransmit()
     {
-        Assert.Equal("1.211s b 2", LoseSecond(new ConnectionOptions { FastRetransmit = false })[1]);
+        Assert.Equal("1.219s b 2", LoseSecond(new ConnectionOptions { FastRetransmit = false })[1]);
     }
 
     [Theory]
-    [InlineData(DropDirection.There, "925.6s a TimedOut")]
-    [InlineData(DropDirection.Back, "925.601s a TimedOut")]
-    [InlineData(DropDirection.Both, "925.6s a TimedOut")]
+    [InlineData(DropDirection.There, "933.992s a TimedOut")]
+    [InlineData(DropDirection.Back, "933.993s a TimedOut")]
+    [InlineData(DropDirection.Both, "933.992s a TimedOut")]
     public void Connection_partitioned_in_either_direction_resets_after_15_retries(
         DropDirection way,
         string end
@@ -125,14 +125,13 @@ public sealed class ConnectionTests
 
         test.RunTo(2_000.Seconds);
 
-        // The timeout starts at 0.2 s, doubles nine times, then is 120 s six times. That totals 924.6 s, as
-        // on Linux.
+        // After a probe at 0.208 s, the timeout starts at 0.208 s, doubles nine times, and is then 120 s six times.
         Assert.Contains(end, test.Lines);
         Assert.DoesNotContain(test.Lines, line => line.EndsWith("too late", StringComparison.Ordinal));
     }
 
     [Fact]
-    public void Connect_across_a_partition_times_out_after_127_s()
+    public void Connect_across_a_partition_times_out_after_131_s()
     {
         using TestWorld test = new();
         ProcessRef target = ConnectionProcess.On(test, "b");
@@ -141,7 +140,7 @@ public sealed class ConnectionTests
 
         test.RunTo(1_000.Seconds);
 
-        Assert.Equal(["127s a TimedOut"], test.Lines);
+        Assert.Equal(["131s a TimedOut"], test.Lines);
     }
 
     [Fact]

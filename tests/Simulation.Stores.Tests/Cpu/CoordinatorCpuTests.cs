@@ -29,7 +29,7 @@ public sealed class CoordinatorCpuTests
     {
         LoadOutcome load = new CpuScenario("product: citus")
         {
-            Cpu = "{read: 1ms, write: 1ms, route: 20ms, threads: 1}",
+            Cpu = "{read: 1ms, write: 1ms, route: 20ms, threads: 1, max-wait: 200ms}",
         }.Measure(100);
 
         Assert.Equal("coordinator CPU", load.Resources.MaxBy(one => one.Utilization)!.Kind);

@@ -9,7 +9,7 @@ namespace Simulation.Stores.Tests.Cpu;
 /// <summary>A component named db under a load that starts after its elections.</summary>
 internal sealed record CpuScenario(string Store)
 {
-    public string Cpu { get; init; } = "{read: 2ms, write: 4ms, threads: 1}";
+    public string Cpu { get; init; } = "{read: 2ms, write: 4ms, threads: 1, max-wait: 200ms}";
 
     public string Load { get; init; } = "target: db, mix: {write: 100%}";
 

@@ -14,7 +14,22 @@ public sealed class CassandraPeerTests
 
     /// <summary>The settings whose effects this class and <see cref="CassandraDriverTests"/> check.</summary>
     public static IEnumerable<string> CheckedSettings =>
-        ["cassandra dc-failover", "cassandra hints_flush_period", "cassandra phi_convict_threshold"];
+        ["cassandra dc-failover", "cassandra hints_flush_period", "cassandra phi_convict_threshold", "cassandra ring_delay_ms"];
+
+    [Theory]
+    [InlineData("", 32)]
+    [InlineData("ring_delay_ms: 5000", 7)]
+    public void A_new_node_streams_after_the_ring_delay(string settings, int seconds) =>
+        Assert.InRange(
+            (
+                new CassandraScenario(settings, "at: 2s, inject: add-shard, component: db") { Seconds = 35 }
+                    .Run()
+                    .Happened.Single(one => one.Name == "resharding-done")
+                    .Time - SimTime.Zero
+            ).TotalSeconds,
+            seconds,
+            seconds + 2
+        );
 
     /// <summary>A silent node is down after phi_convict_threshold times ln 10 seconds.</summary>
     [Theory]
@@ -46,7 +61,7 @@ public sealed class CassandraPeerTests
 
     [Theory]
     [InlineData("at: 2s, inject: partition, groups: [[n1], [n3]]")]
-    [InlineData("at: 2s, inject: flap, period: 6s, duty: 80%, nodes: [n3]")]
+    [InlineData("at: 2s, inject: flap, period: 6s, duty: 50%, nodes: [n3]")]
     [InlineData("at: 2s, inject: packet-loss, loss: 50%, nodes: [n3]")]
     [InlineData("at: 2s, for: 12s, inject: pause, nodes: [n3]; at: 15s, inject: pause, nodes: [n3]")]
     [InlineData("at: 2s, for: 20s, inject: pause, nodes: [n1, n2]; at: 3s, inject: crash, nodes: [n3]")]
@@ -76,10 +91,10 @@ public sealed class CassandraPeerTests
         );
 
     [Fact]
-    public void A_peer_is_up_as_soon_as_it_is_reachable() =>
+    public void A_peer_is_up_at_the_first_dial_after_it_is_reachable() =>
         new CassandraScenario(All, "at: 2s, for: 22s, inject: partition, groups: [[n3], [n1, n2]]").Expect(
             "availability == 0% during 3s..23s",
-            "availability == 100% during 24010ms..30s"
+            "availability == 100% during 25100ms..30s"
         );
 
     [Fact]

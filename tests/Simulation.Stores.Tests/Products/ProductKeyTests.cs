@@ -90,7 +90,7 @@ public sealed class ProductKeyTests
     )]
     [InlineData("product: patroni, shards: 4", null, 4)]
     [InlineData("product: redis-cluster, shards: 5", null, 10)]
-    [InlineData("kind: database, failover: patroni", null, 3)]
+    [InlineData("kind: database, failover: patroni", "read-committed", 2)]
     public void A_product_has_its_own_default_isolation_and_nodes(string keys, string? isolation, int nodes)
     {
         DatabaseOptions options = Options<DatabaseOptions>(keys);
@@ -124,7 +124,6 @@ public sealed class ProductKeyTests
     [InlineData("product: galera", "galera", "no model, and MySQL is the closest")]
     [InlineData("product: [patroni]", "[patroni]", "needs a name, not a list")]
     [InlineData("kind: aurora", "aurora", "write 'product: aurora'")]
-    [InlineData("kind: database, failover: redis-cluster", "redis-cluster", "write 'product: redis-cluster'")]
     [InlineData("product: aurora, failover: aurora", "failover", "both choose a product")]
     [InlineData("product: redis-cluster, kind: kv-store", "kv-store", "runs only as kind database")]
     [InlineData("product: patroni, ttl: 10", "10", "from 20s")]

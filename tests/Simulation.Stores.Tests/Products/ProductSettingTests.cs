@@ -39,6 +39,15 @@ public sealed class ProductSettingTests
     private const string Stops = "availability == 0%, during: ";
     private const string Serves = "availability > 99%, during: ";
 
+    /// <summary>The settings that a scenario in tests/data/rules checks.</summary>
+    private static readonly string[] CheckedByRules =
+    [
+        "mongodb j",
+        "mysql-orchestrator DelayMasterPromotionIfSQLThreadNotUpToDate",
+        "mysql-orchestrator max_connections",
+        "patroni max_connections",
+    ];
+
     /// <summary>The expectation holds with the setting, and fails with only the other keys.</summary>
     private static readonly (
         string Product,
@@ -269,6 +278,7 @@ public sealed class ProductSettingTests
                 .Order(StringComparer.Ordinal),
             Cases
                 .Select(one => $"{one.Product} {one.Setting.Split(':')[0]}")
+                .Concat(CheckedByRules)
                 .Concat(TwoTierTests.CheckedSettings)
                 .Concat(RegionSettingTests.Covered)
                 .Concat(CassandraUpdateTests.CheckedSettings)

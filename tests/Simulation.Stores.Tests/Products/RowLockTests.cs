@@ -47,7 +47,7 @@ public sealed class RowLockTests
     [Theory]
     [InlineData("product: cockroachdb", "throughput < 11/s")]
     [InlineData("product: spanner", "throughput > 25/s")]
-    [InlineData("kind: kv-store, failover: patroni", "throughput > 25/s")]
+    [InlineData("kind: kv-store, product: patroni", "throughput < 11/s")]
     public void Blind_writes_share_a_commit_unless_the_product_locks_them(string store, string claim) =>
         AssertHolds(store, "mix: {write: 100%}", "", claim);
 

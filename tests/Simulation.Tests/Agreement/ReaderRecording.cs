@@ -37,6 +37,12 @@ internal sealed record ReaderRecording(
     /// </summary>
     private bool IsCluster => Database == "redis-cluster";
 
+    /// <summary>The models that the first five seeds violate if the scenario leaves out <c>roam</c>.</summary>
+    public IEnumerable<string> ViolationsWithDefaultClients =>
+        Enumerable
+            .Range(1, StaysWithOneServer ? 5 : 0)
+            .SelectMany(seed => Simulate(Scenario.MustReplace("roam: 0%", ""), (ulong)seed).Violated);
+
     /// <summary>Whether the recorder's own client was used where the vendor's driver draws a server.</summary>
     private bool StaysWithOneServer =>
         Database == "mongodb" && !Name.Contains("-driver-", StringComparison.Ordinal);

@@ -67,6 +67,9 @@ public sealed class RecordedAgreementTests
         IEnumerable<string> found = Replay
             .Of(recording)
             .Comparisons.SelectMany(one => ((ReaderAnswers)one.Simulated).Violated);
+
+        // The recorder's readers return to their own server. A default client does so too, but one that never roams does not.
+        found = found.Concat(recording.ViolationsWithDefaultClients);
         string[] missed = [.. recording.RepeatedViolations.Except(found)];
 
         RunResult run = LeanRun.Of(recording.Scenario, seed: 1, new RunOptions());

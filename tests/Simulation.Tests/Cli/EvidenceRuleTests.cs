@@ -124,24 +124,19 @@ public sealed class EvidenceRuleTests
         );
 
     [Theory]
-    [InlineData("", 2)]
-    [InlineData(", j: true", 0)]
-    public void A_gate_does_not_pass_on_a_loss_that_the_model_hides(string setting, int exit)
+    [InlineData("redis-sentinel", 2)]
+    [InlineData("patroni", 0)]
+    public void A_gate_does_not_pass_on_a_loss_that_the_model_hides(string product, int exit)
     {
-        string mongo = $$"""
-            duration: 10s
-            components: {db: {product: mongodb, w: 1{{setting}} } }
+        string scenario = $$"""
+            duration: 20s
+            components: {db: {product: {{product}} } }
             workload: [{name: users, target: db, rate: 5/s, mix: {write: 100%} }]
-            faults: [{id: f, at: 5s, for: 1s, inject: crash, roles: [primary]}]
-            designs: {one: {}, other: {components: {db: {electionTimeoutMillis: 20000} } } }
+            faults: [{id: f, at: 5s, inject: move-leaders, component: db}]
+            designs: {one: {}, other: {components: {db: {disk: {fsync: 2ms} } } } }
             """;
-        const string Rule = "--fail-on=lost_writes > 0";
 
-        AssertExit(exit, InProcessCli.Run(mongo, "compare", "-", "--seeds=2", Rule));
-        AssertExit(
-            exit,
-            InProcessCli.Run(mongo, "survey", "-", "--no-report", "--fault=db:down", "--fault-for=6s", Rule)
-        );
+        AssertExit(exit, InProcessCli.Run(scenario, "compare", "-", "--seeds=2", "--fail-on=lost_writes > 0"));
     }
 
     [Theory]

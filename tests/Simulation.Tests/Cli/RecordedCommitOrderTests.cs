@@ -27,7 +27,7 @@ public sealed class RecordedCommitOrderTests
             [("postgres", "all")] = ("patroni, synchronous_mode: true, synchronous_node_count: 2", ""),
             [("mysql", "default")] = ("mysql-orchestrator, rpl_semi_sync_source_enabled: false", ""),
             [("mysql", "acknowledged")] = ("mysql-orchestrator", ""),
-            [("mongodb", "default")] = ("mongodb, w: 1", ""),
+            [("mongodb", "default")] = ("mongodb, w: 1, j: true", ""),
             [("mongodb", "acknowledged")] = ("mongodb, w: majority", ""),
             [("mongodb", "two")] = ("mongodb, w: 2", ""),
             [("mongodb", "all")] = ("mongodb, w: 3", ""),
@@ -61,7 +61,7 @@ public sealed class RecordedCommitOrderTests
     public void Parallel_syncs_do_not_agree_with_PostgreSQL() =>
         Assert.All(RowsIn(Recorded).Where(row => row is { Server: "postgres", Clients: null }), row =>
             Assert.False(
-                Agrees(row, Simulate(row, row.Level == "default" ? "mongodb, w: 1" : "mongodb, w: 2").Figures)
+                Agrees(row, Simulate(row, row.Level == "default" ? "mongodb, w: 1, j: true" : "mongodb, w: 2").Figures)
             )
         );
 

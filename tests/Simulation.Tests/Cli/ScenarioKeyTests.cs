@@ -38,10 +38,10 @@ public sealed class ScenarioKeyTests
     [Fact]
     public void A_key_matches_only_its_exact_enumerated_values()
     {
-        ScenarioKey failover = Keys.First(key => key.Path == "components[kv-store].failover");
+        ScenarioKey product = Keys.First(key => key.Path == "components[kv-store].product");
 
-        Assert.True(failover.Mentions("patroni"));
-        Assert.False(failover.Mentions("patron"));
-        Assert.False(failover.Mentions("rds"));
+        Assert.True(product.Mentions("patroni"));
+        Assert.False(product.Mentions("patron"));
+        Assert.False(product.Mentions("rds"));
     }
 }

@@ -14,7 +14,7 @@ public sealed class SpellingTests
     public void A_gap_makes_every_spelling_of_a_gate_inconclusive(string rule) =>
         AssertPrints(
             2,
-            "journaled",
+            "SENTINEL FAILOVER",
             "",
             "compare",
             PathOf("gate-baseline"),

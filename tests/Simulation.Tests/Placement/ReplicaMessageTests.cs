@@ -81,7 +81,6 @@ public sealed class ReplicaMessageTests
         );
 
     [Theory]
-    [InlineData("database, consistency: eventual", "replication: {consistency: eventual}")]
     [InlineData("database, across: zone", "placement: {across: zone}")]
     [InlineData("database, placement: cloud", "placement: {across: cloud}")]
     [InlineData("database, placement: {rule: cloud}", "across: cloud")]
@@ -98,7 +97,7 @@ public sealed class ReplicaMessageTests
         "database, failover: mongodb, replication: {consistency: eventual}",
         "'consistency: eventual' selects"
     )]
-    [InlineData("kv-store, failover: mongodb, consistency: eventual", "remove 'consistency' or 'failover'")]
+    [InlineData("kv-store, product: mongodb, consistency: eventual", "remove 'consistency' or 'product'")]
     [InlineData(
         "database, replication: {consistency: eventual, mode: async}",
         "remove 'mode' or 'consistency'"

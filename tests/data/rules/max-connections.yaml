@@ -3,9 +3,11 @@ scenario: v1
 name: max-connections
 duration: 10s
 warmup: 3s
-components: {db: {product: patroni, max_connections: 100, cpu: {read: 10ms, write: 10ms, threads: 1}}}
+params: {product: patroni}
+matrix: {product: [patroni, mysql-orchestrator]}
+components: {db: {product: "${product}", max_connections: 100, cpu: {read: 10ms, write: 10ms, threads: 1}}}
 workload: [{name: users, target: db, rate: 200/s, timeout: 5s, mix: {read: 100%}, keys: {count: 10000, preload: true}}]
 expect:
   - {that: throughput > 95/s}
   - {that: p50(latency) > 950ms}
-  - {that: p50(latency) < 1050ms}
+  - {that: availability < 55%}

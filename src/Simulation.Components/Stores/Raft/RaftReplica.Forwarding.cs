@@ -39,6 +39,10 @@ internal partial class RaftReplica : IExecutesOperations
             Reads.Replay?.OnForwarded(request);
             Send(leader, new Forwarded(request));
         }
+        else if (Options.Rules is { WaitsForLeader: false })
+        {
+            Redirect(client, request);
+        }
         else
         {
             forwarding.Enqueue(client, request, Monotonic);

@@ -27,6 +27,7 @@ public sealed class SessionLawTests
         new("product: citus, isolation: read-committed", Replica, Nodes: 6),
         new("product: rds-multi-az"),
         new("product: rds-multi-az-cluster", Replica),
+        new("product: kubernetes-eviction"),
         new("product: aurora", Replica),
         new("product: aurora-global", Nearest),
         new("product: mysql-orchestrator", Replica),

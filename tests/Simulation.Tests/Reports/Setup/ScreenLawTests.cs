@@ -34,7 +34,7 @@ public sealed class ScreenLawTests
         .. Subject.All,
         new("vitess/shards", "product: vitess", "shards: 3"),
         new("mongodb/shards", "product: mongodb", "shards: 3"),
-        new("patroni/two", "product: patroni", "primary: a", "replicas: [b]"),
+        new("patroni/two", "product: patroni", "primary: a", "replicas: [b]", "primary-backup: {arbiter: {runs-on: [a, b]}}"),
         Subject.Named("kafka/all") with
         {
             Name = "kafka/one-partition",

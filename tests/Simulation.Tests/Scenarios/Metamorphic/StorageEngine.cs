@@ -25,6 +25,9 @@ internal sealed record StorageEngine(string Key, string Value)
     /// <summary>The longest time that the engine may take to replace a leader, in seconds.</summary>
     public int FailoverSeconds => Key == "failover" ? (int)PublishedFailovers.ByProduct[Value].Max : 5;
 
+    /// <summary>The number of replicas of each shard.</summary>
+    public int Copies => Value == "rds-multi-az" ? 2 : 3;
+
     /// <summary>Whether every replica accepts writes on its own.</summary>
     public bool IsLeaderless => Value is "causal" or "session" or "eventual";
 

@@ -40,7 +40,7 @@ public sealed class StoreSettingTests
         AssertHeld(
             Scenario(
                 Mongo
-                    + ", raft: {heartbeat-interval: 100ms, election-timeout-min: 1s, election-timeout-max: 2s}}",
+                    + ", heartbeatIntervalMillis: 100, heartbeatTimeoutSecs: 1, electionTimeoutMillis: 1000}",
                 nodes: 5,
                 down: "n1",
                 expect: "rto < 4s}, {that: lost_writes == 0"
@@ -73,10 +73,6 @@ public sealed class StoreSettingTests
     [InlineData(
         "kv-store, failover: patroni, primary-backup: {go-alone-after: 1s}",
         "without 'mode: semi-sync'"
-    )]
-    [InlineData(
-        "kv-store, failover: mongodb, primary-backup: {witnesses: [n3]}, raft: {batching: true}",
-        "has no effect with the raft protocol"
     )]
     public void A_setting_without_effect_is_a_warning_that_names_the_cause(string component, string message)
     {

@@ -62,7 +62,6 @@ public sealed class KnownDifferenceTests
             InEast + NearestReads,
             EastDown
         ),
-        ["proxy"] = new(Proxy, "product: cockroachdb", Zones, Light + ", clients: {b: 1}", OneLinkCut),
         ["transaction proxy"] = new(
             Proxy,
             "product: cockroachdb, kind: database",
@@ -308,8 +307,7 @@ public sealed class KnownDifferenceTests
     [InlineData("witness region", "Witnesses: [north]", "Witnesses: [east]")]
     [InlineData("aurora region", NearestReads, "")]
     [InlineData("aurora region", "at: 2s, inject: crash", "at: 2s, inject: slow-service, add: 1ms")]
-    [InlineData("proxy", "[[a], [b]]", "[[a, c], [b]]")]
-    [InlineData("proxy", "[[a], [b]]", "[[c], [b]]")]
+    [InlineData("transaction proxy", "[[a], [b]]", "[[c], [b]]")]
     [InlineData("transaction proxy", "[[a], [b]]", "[[a, c], [b]]")]
     [InlineData("dns", "[primary]", "[backup]")]
     [InlineData("chaining", "[[a], [b]]", "[[a, c], [b]]")]
@@ -375,8 +373,8 @@ public sealed class KnownDifferenceTests
     [InlineData("burst", "availability > 1%", Judgement.Held)]
     [InlineData("early burst", "availability < 90%", Judgement.Held)]
     [InlineData("long burst", "availability < 90%", Judgement.Held)]
-    [InlineData("proxy", "availability < 90%", Judgement.Unknown)]
-    [InlineData("proxy", "lost_writes == 0", Judgement.Held)]
+    [InlineData("transaction proxy", "availability < 90%", Judgement.Unknown)]
+    [InlineData("transaction proxy", "lost_writes == 0", Judgement.Held)]
     [InlineData("dynamodb lag", "stale_reads > 0", Judgement.Held)]
     [InlineData("dns", "availability > 1%", Judgement.Held)]
     public void A_pass_is_unknown_only_if_the_vendors_default_reverses_it(

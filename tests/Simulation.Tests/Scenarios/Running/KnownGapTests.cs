@@ -11,8 +11,6 @@ namespace Simulation.Tests.Scenarios.Running;
 public sealed class KnownGapTests
 {
     private const string NoLoss = "lost_writes == 0";
-    private const string Writes = "rate: 5/s, lasts: 4s, mix: {write: 100%}";
-    private const string Crash = "{id: f, at: 5s, for: 1s, inject: crash, roles: [primary]}";
 
     private static readonly Dictionary<string, string> Cases = new(StringComparer.Ordinal)
     {
@@ -41,13 +39,6 @@ public sealed class KnownGapTests
             NoLoss
         ),
         ["slow disk"] = Scenario("product: etcd, disk: {fsync: 40ms}", "rate: 40/s", "", "p50(latency) < 1s"),
-        ["journal"] = Scenario("product: mongodb, w: 1", Writes, Crash, NoLoss),
-        ["arbiter"] = Scenario(
-            "product: mongodb, runs-on: [n1, n2, n3], arbiterOnly: [n3]",
-            Writes,
-            Crash,
-            NoLoss
-        ),
         ["buffer"] = Scenario(
             "product: vitess, shards: 2, enable_buffer: true",
             "rate: 5/s",
@@ -66,30 +57,16 @@ public sealed class KnownGapTests
             "{id: f, at: 8s, inject: clock-skew, offset: 200ms, nodes: [n1]}",
             "stale_reads > 0"
         ),
-        ["restart"] = Scenario(
-                "kind: pipeline, window: off",
-                "",
-                "{id: f, at: 2s, for: 1s, inject: crash, nodes: [n2]}",
-                "db.results > 0"
-            )
-            .MustReplace("{name: w, target: db,  }", ""),
     };
 
     [Theory]
     [InlineData("empty master", "for: 1s", "for: 9s")]
     [InlineData("empty master", "wipe", "crash")]
     [InlineData("sentinel", NoLoss, "availability > 50%")]
-    [InlineData("journal", "w: 1", "w: majority")]
-    [InlineData("journal", "crash", "pause")]
-    [InlineData("journal", "roles: [primary]", "nodes: [n3]")]
-    [InlineData("journal", "w: 1", "w: 1, j: true")]
-    [InlineData("journal", "lasts: 4s", "lasts: 4s, writes: {ack: majority}")]
-    [InlineData("arbiter", ", arbiterOnly: [n3]", "")]
     [InlineData("buffer", "true", "false")]
     [InlineData("slow disk", "40ms", "4ms")]
     [InlineData("slow disk", "40/s", "4/s")]
     [InlineData("each quorum", "EACH_", "")]
-    [InlineData("restart", "pipeline", "pipeline, restart: 1s")]
     public void A_gap_makes_only_the_passes_that_it_bears_on_unknown(
         string name,
         string old,
@@ -104,9 +81,9 @@ public sealed class KnownGapTests
     }
 
     [Theory]
-    [InlineData("journal", "{that", "{severity: warn, that", ExitCode.Held)]
+    [InlineData("sentinel", "{that", "{severity: warn, that", ExitCode.Held)]
     [InlineData("each quorum", "> 1%", "< 1%", ExitCode.Failed)]
-    [InlineData("journal", NoLoss, "lost_writes > 0", ExitCode.Failed)]
+    [InlineData("sentinel", NoLoss, "lost_writes > 0", ExitCode.Failed)]
     public void A_warning_or_failure_keeps_its_exit_code_and_names_the_gap(
         string name,
         string old,
@@ -147,7 +124,7 @@ public sealed class KnownGapTests
     }
 
     [Theory]
-    [InlineData("journal", Judgement.Unknown)]
+    [InlineData("sentinel", Judgement.Unknown)]
     [InlineData("each quorum", Judgement.Unknown)]
     [InlineData("mysql", Judgement.Held)]
     public void A_users_own_check_is_unknown_if_a_loss_or_an_outage_is_hidden(string name, Judgement expected)

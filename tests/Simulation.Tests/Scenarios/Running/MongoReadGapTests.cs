@@ -9,7 +9,7 @@ namespace Simulation.Tests.Scenarios.Running;
 public sealed class MongoReadGapTests
 {
     private const string Isolation = "product: mongodb, isolation: snapshot-isolation";
-    private const string ProductName = "kind: kv-store, failover: mongodb";
+    private const string OnRaft = "product: mongodb, protocol: raft";
     private const string InA = "clients: {a: 4}";
     private const string InB = "clients: {b: 4}";
     private const string Secondaries = "clients: 4, reads: {from: replica}";
@@ -25,14 +25,14 @@ public sealed class MongoReadGapTests
     [InlineData(Isolation, InA, Cut + ", " + Crash, Judgement.Unknown)]
     [InlineData(Isolation, InB, AllLag + ", " + Crash, Judgement.Unknown)]
     [InlineData(Isolation + ", shards: 2", InA, Cut, Judgement.Unknown)]
-    [InlineData(ProductName, InA, Cut, Judgement.Unknown)]
-    [InlineData(ProductName, InA, Cut + ", " + Crash, Judgement.Unknown)]
+    [InlineData(OnRaft, InA, Cut, Judgement.Unknown)]
+    [InlineData(OnRaft, InA, Cut + ", " + Crash, Judgement.Unknown)]
     [InlineData(Isolation, InB, Cut, Judgement.Held)]
     [InlineData(Isolation, InB, Crash, Judgement.Held)]
     [InlineData(Isolation, InB, AllLag, Judgement.Held)]
-    [InlineData(ProductName, InB, Cut, Judgement.Held)]
-    [InlineData(ProductName, InB, Crash, Judgement.Held)]
-    [InlineData(ProductName, InA + ", reads: {level: linearizable}", Cut, Judgement.Held)]
+    [InlineData(OnRaft, InB, Cut, Judgement.Held)]
+    [InlineData(OnRaft, InB, Crash, Judgement.Held)]
+    [InlineData(OnRaft, InA + ", reads: {level: linearizable}", Cut, Judgement.Held)]
     public void Linearizability_is_unknown_only_if_a_read_could_have_seen_a_rolled_back_write(
         string database,
         string load,
@@ -51,8 +51,8 @@ public sealed class MongoReadGapTests
     [Theory]
     [InlineData(Secondaries, Judgement.Unknown)]
     [InlineData("clients: 4", Judgement.Held)]
-    public void Fresh_reads_from_the_secondaries_of_the_preset_are_unknown(string load, Judgement expected) =>
-        Assert.Equal(expected, Run(ProductName, load, "", "stale_reads == 0").Expectations[0].Judgement);
+    public void Fresh_reads_from_the_secondaries_on_Raft_are_unknown(string load, Judgement expected) =>
+        Assert.Equal(expected, Run(OnRaft, load, "", "stale_reads == 0").Expectations[0].Judgement);
 
     [Theory]
     [InlineData(Isolation + ", w: 3", true, Judgement.Unknown)]
@@ -79,7 +79,7 @@ public sealed class MongoReadGapTests
     [InlineData("product: mongodb, shards: 2", InA, true)]
     [InlineData("product: mongodb", "reads: {level: majority}", false)]
     [InlineData(Isolation, InA, false)]
-    [InlineData(ProductName, InA, false)]
+    [InlineData(OnRaft, InA, false)]
     [InlineData("product: patroni", InA, false)]
     public void The_screen_states_the_default_level_where_it_applies(
         string database,

@@ -88,7 +88,7 @@ public sealed class FocusedDrawTests
 
     [Theory]
     [InlineData(Raft, "settings: false", "snapshot-after")]
-    [InlineData("product: etcd", "", "snapshot-keep")]
+    [InlineData("product: cockroachdb", "", "snapshot-keep")]
     [InlineData("kind: kv-store, protocol: quorum", "", "snapshot-after")]
     public void No_setting_is_drawn_where_it_does_not_belong(string store, string swarm, string key) =>
         Assert.All(Seeds.Take(20), seed =>

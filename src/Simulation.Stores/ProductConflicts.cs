@@ -2,7 +2,7 @@ using Simulation.Components.Stores.Raft;
 using Simulation.Stores.Failover;
 using Simulation.Stores.PrimaryBackup;
 
-namespace Simulation.Stores.Products;
+namespace Simulation.Stores;
 
 /// <summary>Finds the keys of a store that contradict its product.</summary>
 internal static class ProductConflicts
@@ -46,16 +46,12 @@ internal static class ProductConflicts
             );
         }
 
-        string advice =
-            $"{product} uses the {product.Protocol} protocol: put its settings under '{product.Protocol}'";
         if (product.Protocol != "raft" && options.Raft != new RaftOptions())
         {
-            yield return ("raft", advice);
-        }
-
-        if (!shipsLog && options.PrimaryBackup != new PrimaryBackupOptions())
-        {
-            yield return ("primary-backup", advice);
+            yield return (
+                "raft",
+                $"{product} uses the {product.Protocol} protocol: put its settings under '{product.Protocol}'"
+            );
         }
     }
 }
