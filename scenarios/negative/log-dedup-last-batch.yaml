@@ -3,18 +3,20 @@ scenario: v1
 name: log-dedup-last-batch
 title: "Planted bug: a Kafka leader deduplicates only the latest batch of each producer"
 description: >
-  An idempotent producer has up to five batches in flight. Several are replicated, but packet loss delays their
-  acknowledgements until the leader crashes. The new leader rejects the retry of the oldest as out of order, so the
+  An idempotent producer has up to five batches in flight. Several are replicated, but their acknowledgements
+  are lost, and the leader crashes. The new leader rejects the retry of the oldest as out of order, so the
   producer bumps its epoch and sends them again. The duplicates expectation must fail. Redpanda added the window of
   five batches in redpanda-data/redpanda#3077.
 tags: [negative, planted, messaging, kafka]
 
-seed: 2
-duration: 40s
+seed: 1
+duration: 60s
 
 topology:
   regions:
     lab: {nodes: [n1, n2, n3]}
+    app: {}
+  links: [{between: [lab, app], latency: 1ms}]
 
 components:
   orders:
@@ -27,22 +29,21 @@ components:
 workload:
   - name: shop
     kind: messages
-    clients: {lab: 4}
+    clients: {app: 1}
     target: orders
-    rate: 20/s
+    rate: 100/s
+    lasts: 6s
     keys: {count: 100, pick: uniform}
-    drain: 20s
 
 faults:
-  - id: lossy-leader
+  - id: lost-replies
     at: 5s
-    for: 7s
-    inject: packet-loss
-    nodes: [n1]
-    loss: 30%
+    for: 1s
+    inject: partition
+    groups: [[n1], [app]]
+    direction: from
   - id: leader-dies
-    at: 12s
-    for: 3s
+    at: 5500ms
     inject: crash
     nodes: [n1]
 

@@ -179,10 +179,18 @@ internal static class PartitionedLog
     private static void RegisterLinks(World world, LogLayout layout)
     {
         // These are controller.quorum.request.timeout.ms, and socket.connection.setup.timeout.ms with its maximum.
-        var link = new PeerLink(GiveUp: 2.Seconds, Redial: 10.Seconds) { RedialMax = 30.Seconds, IdleMax = 500.Milliseconds };
+        var link = new PeerLink(GiveUp: 2.Seconds, Redial: 10.Seconds)
+        {
+            RedialMax = 30.Seconds,
+            IdleMax = 500.Milliseconds,
+        };
         ServerLinks.Register(
             world,
-            new(link, () => layout.Brokers.SelectMany(broker => layout.Controllers.Select(one => new LinkEnds(broker, one))))
+            new(link, () =>
+                layout.Brokers.SelectMany(broker =>
+                    layout.Controllers.Select(one => new LinkEnds(broker, one))
+                )
+            )
         );
         ServerLinks.Register(world, PeerLinks.Among(link, layout.Controllers));
     }

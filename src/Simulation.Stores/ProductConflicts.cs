@@ -8,7 +8,7 @@ namespace Simulation.Stores;
 internal static class ProductConflicts
 {
     /// <summary>Returns the errors, given the protocol that the store's own keys select, or null.</summary>
-    public static IEnumerable<(string Key, string Message)> In(KvStoreOptions options, string? protocol)
+    public static IEnumerable<(string Key, string Message)> Validate(KvStoreOptions options, string? protocol)
     {
         if (options.Product is not { } product)
         {

@@ -169,7 +169,10 @@ internal sealed record StorePlan(
     {
         (string? protocol, string? level) = (Written.Protocol, Written.Consistency);
         foreach (
-            (string, string) problem in ProductConflicts.In(Written, protocol ?? DefaultProtocolOf(level))
+            (string, string) problem in ProductConflicts.Validate(
+                Written,
+                protocol ?? DefaultProtocolOf(level)
+            )
         )
         {
             yield return problem;

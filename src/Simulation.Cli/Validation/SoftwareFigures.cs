@@ -159,7 +159,8 @@ internal static class SoftwareFigures
             {
                 Tolerance = (0.15, 0.1),
             },
-            // Sentinels reach the old primary at their next dial. The recording's connections were younger than 15 s, so
+            // Sentinels reach the old primary at their next dial. The recording's connections were younger than 15 s,
+            // so
             // they were given up later than the model's, and its count is a lower bound.
             new(
                 "real-redis-sentinel",

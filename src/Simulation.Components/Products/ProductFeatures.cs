@@ -36,7 +36,9 @@ internal sealed record ProductFeatures(string Source)
     /// <summary>Whether a managed partition has one quota for reads and another for writes.</summary>
     public bool ThrottlesReadsApart { get; init; }
 
-    /// <summary>Whether the real service keeps unused capacity for a later burst, which the model does not.</summary>
+    /// <summary>
+    /// Whether the real service keeps unused capacity for a later burst. Only a table's quota models it.
+    /// </summary>
     public bool HasBurstCapacity { get; init; }
 
     /// <summary>Whether a session carries one logical time for all shards, instead of a position in each.</summary>

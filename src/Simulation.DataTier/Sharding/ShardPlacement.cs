@@ -84,12 +84,41 @@ internal sealed class ShardPlacement(IReadOnlyList<Node> nodes, KvStoreOptions s
                         ),
                 ]
             : PrefersOwnNodes && store.Placement.Across is null ? PlaceApart(placement, shards)
-            : placement.ChooseGroups(shards, factor, _nodeIndexesByShard);
+            :
+            [
+                .. placement
+                    .ChooseGroups(shards, factor, _nodeIndexesByShard)
+                    .Select((group, shard) => WithLeaderNode(placement, group, shard)),
+            ];
         _nodeIndexesByShard.AddRange(added);
         return
         [
             .. added.Select(group => store.PrimaryBackup.DataNodes(group.Select(node => _dataNodes[node]))),
         ];
+    }
+
+    /// <summary>
+    /// Returns a group that includes a node of the place in which the shards' leaders start, if there is one.
+    /// </summary>
+    private IReadOnlyList<int> WithLeaderNode(ReplicaPlacement placement, IReadOnlyList<int> group, int shard)
+    {
+        int[] all = [.. Enumerable.Range(0, _dataNodes.Length)];
+        int[] leading = Array.FindAll(all, node =>
+            store.PrimaryBackup.Primary is { } place
+                ? _dataNodes[node].IsIn(place)
+                : _dataNodes[node].IsAtHome
+        );
+        if (leading is [] || group.Intersect(leading).Any())
+        {
+            return group;
+        }
+
+        int leader = leading[shard % leading.Length];
+        return placement.ChooseGroup(
+            [leader, .. group.Union(all).Where(node => node != leader)],
+            group.Count,
+            leader
+        );
     }
 
     private static string NameOf(ComponentDeployment deployment, int index) =>

@@ -38,14 +38,16 @@ internal sealed class Flap(FlapOptions options) : MessageFault(options)
         };
 
     /// <inheritdoc/>
-    protected override PacketRule CreateRule(PacketFilter filter, FaultContext context) 
+    protected override PacketRule CreateRule(PacketFilter filter, FaultContext context)
     {
         var rule = new FlapRule(options, filter, context);
         rule.ScheduleNextPhase();
         return rule;
     }
 
-    private sealed class FlapRule(FlapOptions options, PacketFilter filter, FaultContext context) : PacketRule, IEventTarget
+    private sealed class FlapRule(FlapOptions options, PacketFilter filter, FaultContext context)
+        : PacketRule,
+            IEventTarget
     {
         private readonly FaultEffect.Tally _droppedTally = context.Effect.Of(
             "message dropped",

@@ -244,9 +244,7 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
         var back = new Packet(ends.Listener, ends.Dialer, ConnectionSignal.Acknowledgement, SizeBytes: 0);
         return ends.Listener.Node.IsMachineDown
             || _world.Network.Rules.Any(rule =>
-                rule != this
-                && rule.SilencesConnections
-                && (rule.Blocks(there) || rule.Blocks(back))
+                rule != this && rule.SilencesConnections && (rule.Blocks(there) || rule.Blocks(back))
             );
     }
 

@@ -368,7 +368,9 @@ internal sealed class BatchSender
     {
         if (
             link.IsDialing
-            && link.InFlight.Any(sent => sent.Batches.Any(batch => !link.LedPartitions.Contains(_queues[batch.Partition])))
+            && link.InFlight.Any(sent =>
+                sent.Batches.Any(batch => !link.LedPartitions.Contains(_queues[batch.Partition]))
+            )
         )
         {
             link.Connection!.Close();

@@ -198,12 +198,9 @@ internal sealed class ArbiterElection : PrimaryElection
             // The round trip or the copy may be slow, and rivals must not collide again.
             _patience = _patience < Options.ArbiterTimeout ? _patience * 2 : _patience;
             ClearAnswers();
-            SimDuration? retry = _phase == Phase.Claiming ? Options.Rules.ElectionRetry : null;
-            Enter(
-                Phase.Waiting,
-                (retry ?? SimDuration.Zero)
-                    + new SimDuration(Context.Random.NextBelow(FirstPatience.Nanoseconds))
-            );
+            SimDuration retry = _phase == Phase.Claiming ? Options.Rules.ElectionRetry : SimDuration.Zero;
+            var jitter = new SimDuration(Context.Random.NextBelow(FirstPatience.Nanoseconds));
+            Enter(Phase.Waiting, retry + jitter);
         }
         else
         {

@@ -58,8 +58,8 @@ internal sealed record ServerRules
     /// <summary>Whether a backup that a failover promotes discards the records that it has not applied.</summary>
     public bool DiscardsBacklog { get; init; }
 
-    /// <summary>How long a candidate with too few votes waits to try again, or null for a random moment.</summary>
-    public SimDuration? ElectionRetry { get; init; }
+    /// <summary>How long a candidate with too few votes waits at least before it tries again.</summary>
+    public SimDuration ElectionRetry { get; init; }
 
     /// <summary>The replicas that serve a read which names none, or null for those of <c>reads</c>.</summary>
     public ReadFrom? PreferredSource { get; init; }

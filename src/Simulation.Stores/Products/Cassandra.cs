@@ -97,7 +97,8 @@ internal static class Cassandra
                         + "It is cancelled if a streaming node goes down, and waits during a partition."
                 ),
                 Approximation(
-                    "A node whose bootstrap has failed stays a pending replica until it has been silent for that time or "
+                    "A node whose bootstrap has failed stays a pending replica until it has been silent for "
+                        + "that time or "
                         + "another move begins. A failed decommission leaves no pending replica."
                 ),
                 Approximation(
@@ -196,7 +197,13 @@ internal static class Cassandra
             {
                 Min = 1,
             },
-            Duration("ring_delay_ms", "30000", "ms", "How long a joining or leaving node waits before it streams, and how long a silent joining node stays pending."),
+            Duration(
+                "ring_delay_ms",
+                "30000",
+                "ms",
+                "How long a joining or leaving node waits before it streams, and how long a silent joining "
+                    + "node stays pending."
+            ),
             Flag(
                 "hint_window_persistent_enabled",
                 "true",

@@ -27,6 +27,7 @@ internal static class KubernetesEviction
                 + "\"Node Shutdowns\" (6 minutes)",
             Kinds = ["kv-store", "database"],
             Cpu = TypicalCpu.Unmeasured,
+            Features = StoreFeatures.Volume,
             Assumptions =
             [
                 Approximation(

@@ -18,6 +18,10 @@ internal static class StoreFeatures
             ReshardingRefusal = StoreMoves.NotSharded("PostgreSQL", "citus"),
         };
 
+    /// <summary>The server in the pod is unknown.</summary>
+    public static ProductFeatures Volume { get; } =
+        new("Kubernetes, \"StatefulSets\"") { AsyncIndex = NotModelled, TransactionalIndex = NotModelled };
+
     public static ProductFeatures Citus { get; } =
         Postgres with
         {

@@ -6,15 +6,21 @@ using Simulation.Kernel.Time;
 namespace Simulation.Stores.Quorum;
 
 /// <summary>
-/// Keeps a node whose bootstrap has failed as a pending owner, until it has been silent for the ring delay or another move
+/// Keeps a node whose bootstrap has failed as a pending owner, until it has been silent for the ring delay or another
+/// move
 /// begins. Until then, each write to its ranges needs one more acknowledgement.
 /// </summary>
 /// <remarks>
 /// Source: Cassandra's StorageService, in which a node whose streams fail stays up and waits for an operator;
 /// Gossiper.doStatusCheck, which removes a silent node that is not yet a member after the ring delay.
 /// </remarks>
-internal sealed class FailedJoin(World world, RingView ring, ProcessRef joiner, ProcessRef[] members, SimDuration ringDelay)
-    : SimEvent
+internal sealed class FailedJoin(
+    World world,
+    RingView ring,
+    ProcessRef joiner,
+    ProcessRef[] members,
+    SimDuration ringDelay
+) : SimEvent
 {
     private static readonly SimDuration GossipInterval = 1.Seconds;
 

@@ -17,7 +17,7 @@ internal sealed class NearestReads
     private readonly PriorityQueue<QuorumRequest, (SimTime Due, long Id)> _waiting = new();
     private readonly ProcessTimer _timer;
 
-    public NearestReads(IProcessContext context, QuorumPeers peers, bool ranksByLatency)
+    public NearestReads(IProcessContext context, QuorumPeers peers, QuorumRules rules)
     {
         _context = context;
         _peers = peers;
@@ -32,7 +32,7 @@ internal sealed class NearestReads
         [
             .. all.Select(replica => context.World.Topology.TypicalLatency(context.Address, replica) * 2),
         ];
-        _snitch = ranksByLatency ? new DynamicSnitch(_roundTrips) : null;
+        _snitch = rules.RanksByLatency ? new DynamicSnitch(_roundTrips) : null;
         _timer = context.CreateTimer("speculative-retry", RetryDue);
     }
 

@@ -51,10 +51,7 @@ internal sealed class QuorumCoordinator
         _handoff = handoff;
         Conflicts = conflicts;
         _readRepair = new ReadRepair(context, peers);
-        _nearestReads =
-            options.Asks == QuorumReach.Nearest
-                ? new NearestReads(context, peers, options.Rules.RanksByLatency)
-                : null;
+        _nearestReads = options.Asks == QuorumReach.Nearest ? new(context, peers, options.Rules) : null;
         long actor = ((long)context.Address.Incarnation << 32) | (uint)peers.SelfIndex;
         ClientWrites = new ClientWrites(options.Versions, actor, context.Address.Node.Index);
         _fallbackTimeouts = new TimeoutQueue(

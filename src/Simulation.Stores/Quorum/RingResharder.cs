@@ -150,7 +150,10 @@ internal sealed class RingResharder(
         if (change.Joins)
         {
             ProcessRef[] members = [.. Pool.Members.Select(member => Processes[member])];
-            World.Loop.After(SimDuration.Zero, new FailedJoin(World, Ring, Processes[change.Shard], members, options.Rules.RingDelay));
+            World.Loop.After(
+                SimDuration.Zero,
+                new FailedJoin(World, Ring, Processes[change.Shard], members, options.Rules.RingDelay)
+            );
         }
         else
         {

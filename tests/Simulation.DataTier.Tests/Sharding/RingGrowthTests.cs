@@ -9,7 +9,8 @@ namespace Simulation.DataTier.Tests.Sharding;
 public sealed class RingGrowthTests
 {
     private const string Generic = "kind: kv-store, protocol: quorum";
-    private const string Cassandra = "product: cassandra, consistency_level: QUORUM, commitlog_sync: batch, ring_delay_ms: 0";
+    private const string Cassandra =
+        "product: cassandra, consistency_level: QUORUM, commitlog_sync: batch, ring_delay_ms: 0";
     private const string Database = Cassandra + ", kind: database";
     private const string OneCopy = Cassandra + ", replication_factor: 1";
     private const string NoRepair = ", hinted_handoff_enabled: false, read_repair: NONE";

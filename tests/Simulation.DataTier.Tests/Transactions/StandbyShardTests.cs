@@ -56,7 +56,10 @@ public sealed class StandbyShardTests
     // Vitess, "Distributed Transactions": the mode multi has no atomicity.
     [Theory]
     [InlineData("", "bank")]
-    [InlineData("at: 3s, every: 4s, until: 80s, inject: crash, for: 3s, roles: [primary], mode: one", "not bank")]
+    [InlineData(
+        "at: 3s, every: 4s, until: 80s, inject: crash, for: 3s, roles: [primary], mode: one",
+        "not bank"
+    )]
     public void A_best_effort_commit_is_partial_only_after_a_failure(string fault, string verdict) =>
         new SqlScenario($"isolation: serializable, {Shards}, commit: best-effort, deadlock: detect", Bank)
         {

@@ -274,10 +274,7 @@ public sealed class CpuCostTests
     public void Goodput_collapses_without_a_limit()
     {
         RunResult limited = new CpuScenario(Raft).Run(600);
-        RunResult unlimited = new CpuScenario(Raft)
-        {
-            Cpu = "{read: 2ms, write: 4ms, threads: 1}",
-        }.Run(600);
+        RunResult unlimited = new CpuScenario(Raft) { Cpu = "{read: 2ms, write: 4ms, threads: 1}" }.Run(600);
 
         Assert.Equal(1 / 0.0048, Goodput(limited), tolerance: 5);
         Assert.Equal(0, Goodput(unlimited));

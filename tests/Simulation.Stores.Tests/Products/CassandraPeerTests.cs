@@ -14,7 +14,12 @@ public sealed class CassandraPeerTests
 
     /// <summary>The settings whose effects this class and <see cref="CassandraDriverTests"/> check.</summary>
     public static IEnumerable<string> CheckedSettings =>
-        ["cassandra dc-failover", "cassandra hints_flush_period", "cassandra phi_convict_threshold", "cassandra ring_delay_ms"];
+        [
+            "cassandra dc-failover",
+            "cassandra hints_flush_period",
+            "cassandra phi_convict_threshold",
+            "cassandra ring_delay_ms",
+        ];
 
     [Theory]
     [InlineData("", 32)]

@@ -136,7 +136,10 @@ public sealed class EvidenceRuleTests
             designs: {one: {}, other: {components: {db: {disk: {fsync: 2ms} } } } }
             """;
 
-        AssertExit(exit, InProcessCli.Run(scenario, "compare", "-", "--seeds=2", "--fail-on=lost_writes > 0"));
+        AssertExit(
+            exit,
+            InProcessCli.Run(scenario, "compare", "-", "--seeds=2", "--fail-on=lost_writes > 0")
+        );
     }
 
     [Theory]

@@ -61,7 +61,10 @@ public sealed class RecordedCommitOrderTests
     public void Parallel_syncs_do_not_agree_with_PostgreSQL() =>
         Assert.All(RowsIn(Recorded).Where(row => row is { Server: "postgres", Clients: null }), row =>
             Assert.False(
-                Agrees(row, Simulate(row, row.Level == "default" ? "mongodb, w: 1, j: true" : "mongodb, w: 2").Figures)
+                Agrees(
+                    row,
+                    Simulate(row, row.Level == "default" ? "mongodb, w: 1, j: true" : "mongodb, w: 2").Figures
+                )
             )
         );
 

@@ -76,7 +76,7 @@ public sealed class OneWayCauseTests
                     45,
                     """
                     components:
-                      db: {product: redis-sentinel, runs-on: [a, b, c]}
+                      db: {kind: kv-store, protocol: primary-backup, runs-on: [a, b, c], primary-backup: {arbiter: {by: monitors}, election-timeout: 30s}}
                       api: {kind: service, runs-on: [c], calls: [db]}
                     workload: [{name: app, target: api, rate: 5/s}]
                     faults: [{id: cut, at: 3s, inject: partition, groups: [[a], [b, c]], direction: to}]

@@ -19,7 +19,8 @@ components:
     runs-on: [eu, us]
     protocol: RAFT
     consistency: Linearizable
-    failover: Patroni
+  other:
+    product: Patroni
 
 workload:
   - name: shoppers

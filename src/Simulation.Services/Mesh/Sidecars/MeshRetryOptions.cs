@@ -20,7 +20,8 @@ internal sealed record MeshRetryOptions : IValidatedOptions
             + "a response), gateway-error, 5xx, envoy-ratelimited, a status such as 503 or a range such as 500-504, "
             + "and for gRPC unavailable and internal. A service responds with 503 if it is overloaded, and with 500 "
             + "for its 'errors' or a failed dependency.",
-        Default = "connect-failure and unavailable with istio, none with envoy and linkerd, and otherwise 5xx, unavailable and internal"
+        Default = "connect-failure and unavailable with istio, none with envoy and linkerd, "
+            + "and otherwise 5xx, unavailable and internal"
     )]
     public IReadOnlyList<string>? RetryOn { get; init; }
 

@@ -69,10 +69,10 @@ public sealed class ScreenCaseTests
         ScreenOf(Run(name)).Lacks(words);
 
     [Fact]
-    public void The_setting_that_a_warning_names_moves_the_leaders_home() =>
+    public void A_shard_with_few_replicas_has_one_at_home() =>
         Assert.Equal(
             Simulation.Reports.ExitCode.Held,
-            Run("home-shards", "components.db.replication.factor=2", "components.db.primary-backup.primary=north").Exit
+            Run("home-shards", "components.db.replication.factor=2").Exit
         );
 
     [SlowTheory]
@@ -195,13 +195,7 @@ public sealed class ScreenCaseTests
     public void Only_a_store_that_can_run_at_home_is_asked_to_lead_there(string places, bool warns) =>
         Assert.Equal(
             warns,
-            ScreenOf(
-                    Run(
-                        "home-shards",
-                        $"components.db.runs-on={places}",
-                        "components.db.replication.factor=2"
-                    )
-                )
+            ScreenOf(Run("home-broker", $"components.log.runs-on={places}"))
                 .Contains("home region", StringComparison.Ordinal)
         );
 

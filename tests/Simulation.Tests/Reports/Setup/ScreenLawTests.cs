@@ -34,7 +34,13 @@ public sealed class ScreenLawTests
         .. Subject.All,
         new("vitess/shards", "product: vitess", "shards: 3"),
         new("mongodb/shards", "product: mongodb", "shards: 3"),
-        new("patroni/two", "product: patroni", "primary: a", "replicas: [b]", "primary-backup: {arbiter: {runs-on: [a, b]}}"),
+        new(
+            "patroni/two",
+            "product: patroni",
+            "primary: a",
+            "replicas: [b]",
+            "primary-backup: {arbiter: {runs-on: [a, b]}}"
+        ),
         Subject.Named("kafka/all") with
         {
             Name = "kafka/one-partition",
@@ -50,7 +56,7 @@ public sealed class ScreenLawTests
     public void The_screen_agrees_with_the_trace(string subject, string fault) => Check(subject, fault);
 
     [SlowTheory, LandingSample]
-    [InlineData("patroni/two", "lose a", "2 of 3 nodes of the failover vote")]
+    [InlineData("patroni/two", "lose a", "1 of 2 nodes of the failover vote")]
     [InlineData("citus", "lose c", "coordinator's primary")]
     [InlineData("vitess/shards", "crash a node", "router")]
     [InlineData("kafka/all", "cut a", "followers")]

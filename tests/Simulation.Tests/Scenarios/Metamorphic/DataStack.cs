@@ -175,7 +175,8 @@ internal sealed record DataStack
         {
             "isolation" =>
                 $"db: {{kind: database, shards: {Shards}, {selected}, replication: {{factor: 3}}}}",
-            _ when Shards == 0 => $"db: {{kind: kv-store, {selected}, replication: {{factor: {Engine.Copies}}}}}",
+            _ when Shards == 0 =>
+                $"db: {{kind: kv-store, {selected}, replication: {{factor: {Engine.Copies}}}}}",
             "failover" =>
                 $"db: {{kind: database, shards: {Shards}, isolation: off, routing: {Routing}, {selected}, replication: {{factor: {Engine.Copies}}}}}",
             _ =>

@@ -39,8 +39,7 @@ public sealed class StoreSettingTests
     public void A_replica_set_with_an_arbiter_keeps_its_election_timeout_and_its_writes() =>
         AssertHeld(
             Scenario(
-                Mongo
-                    + ", heartbeatIntervalMillis: 100, heartbeatTimeoutSecs: 1, electionTimeoutMillis: 1000}",
+                Mongo + ", protocol: raft, heartbeatIntervalMillis: 100, electionTimeoutMillis: 1000}",
                 nodes: 5,
                 down: "n1",
                 expect: "rto < 4s}, {that: lost_writes == 0"

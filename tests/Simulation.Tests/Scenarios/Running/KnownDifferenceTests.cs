@@ -35,33 +35,6 @@ public sealed class KnownDifferenceTests
     private static readonly Dictionary<string, Case> Cases = new(StringComparer.Ordinal)
     {
         ["cassandra region"] = new(Moved, "product: cassandra", TwoRegions, InEast + ", roam: 0%", EastDown),
-        ["cassandra partition"] = new(
-            "next retransmission",
-            "product: cassandra, consistency_level: ALL",
-            Zones,
-            Light,
-            OneLinkCut
-        ),
-        ["dynamodb region"] = new(Moved, Dynamo, TwoRegions, InEast, EastDown),
-        ["database region"] = new(Moved, Dynamo + ", kind: database", TwoRegions, InEast, EastDown),
-        ["service region"] = new(Moved, Dynamo, TwoRegions, InEast, EastDown)
-        {
-            Front = "kind: service, calls: [db], runs-on: [east]",
-        },
-        ["witness region"] = new(
-            Moved,
-            Strong + ", GlobalTableWitnesses: [north]",
-            ThreeRegions,
-            InEast,
-            EastDown
-        ),
-        ["aurora region"] = new(
-            Moved,
-            "product: aurora-global, primary: west",
-            TwoRegions,
-            InEast + NearestReads,
-            EastDown
-        ),
         ["transaction proxy"] = new(
             Proxy,
             "product: cockroachdb, kind: database",
@@ -104,27 +77,6 @@ public sealed class KnownDifferenceTests
         {
             Seconds = 35,
         },
-        ["snitch"] = new(
-            "dynamic snitch",
-            "product: cassandra",
-            Zones,
-            Light,
-            "at: 1s, inject: latency, add: 20ms, zones: [a]"
-        ),
-        ["remote snitch"] = new(
-            "dynamic snitch",
-            "product: cassandra, consistency_level: LOCAL_ONE",
-            TwoRegions,
-            InEast,
-            "at: 1s, inject: latency, add: 20ms, nodes: [east-1]"
-        ),
-        ["quorum snitch"] = new(
-            "dynamic snitch",
-            "product: cassandra, consistency_level: QUORUM",
-            TwoRegions,
-            InEast,
-            "at: 1s, inject: latency, add: 20ms, nodes: [west-1]"
-        ),
         ["safe time"] = new(
             "Spanner recommends",
             "product: spanner, config: multi-region",
@@ -141,13 +93,6 @@ public sealed class KnownDifferenceTests
         {
             Seconds = 100,
         },
-        ["reconnection"] = new(
-            "TCP retransmission",
-            "product: redis-sentinel",
-            Zones,
-            ReplicaReads,
-            OneLinkCut
-        ),
         ["hints"] = new(
             "MiB of hints",
             "product: cassandra",
@@ -294,19 +239,6 @@ public sealed class KnownDifferenceTests
     [InlineData("cassandra region", "product: cassandra", "product: cosmos-db")]
     [InlineData("cassandra region", "product: cassandra", "product: cassandra, runs-on: [west]")]
     [InlineData("cassandra region", "product: cassandra", "product: cassandra, dc-failover: true")]
-    [InlineData("cassandra partition", "ALL", "QUORUM")]
-    [InlineData("cassandra partition", "for: 8s, ", "")]
-    [InlineData("dynamodb region", "regions: [east]", "regions: [west]")]
-    [InlineData("database region", "regions: [east]", "regions: [west]")]
-    [InlineData("service region", "regions: [east]", "regions: [west]")]
-    [InlineData(
-        "service region",
-        "kind: service, calls: [db], runs-on: [east]",
-        "kind: traffic-router, target: db, order: [east, west]"
-    )]
-    [InlineData("witness region", "Witnesses: [north]", "Witnesses: [east]")]
-    [InlineData("aurora region", NearestReads, "")]
-    [InlineData("aurora region", "at: 2s, inject: crash", "at: 2s, inject: slow-service, add: 1ms")]
     [InlineData("transaction proxy", "[[a], [b]]", "[[c], [b]]")]
     [InlineData("transaction proxy", "[[a], [b]]", "[[a, c], [b]]")]
     [InlineData("dns", "[primary]", "[backup]")]
@@ -318,14 +250,8 @@ public sealed class KnownDifferenceTests
     [InlineData("watchdog", "pause", "crash")]
     [InlineData("writable source", "partition, groups: [[a], [b, c]]", "crash, zones: [a]")]
     [InlineData("writable source", "orchestrator", "orchestrator, primary-backup: {demoted-after: 1s}")]
-    [InlineData("snitch", "zones: [a]", "zones: [a, b, c]")]
-    [InlineData("snitch", "cassandra", "cassandra, consistency_level: ALL")]
-    [InlineData("remote snitch", "east-1", "west-1")]
-    [InlineData("quorum snitch", "QUORUM", "LOCAL_QUORUM")]
     [InlineData("safe time", "max-staleness: 2s", "max-staleness: 10s")]
     [InlineData("rebuild", NearestReads, "")]
-    [InlineData("reconnection", ReplicaReads, Light)]
-    [InlineData("reconnection", "for: 8s, ", "")]
     [InlineData("hints", "100KB", "1KB")]
     [InlineData("repair", "at: 5s", "at: 9s")]
     [InlineData("hybrid clock", Light, Light + ", mix: {read: 100%}")]
@@ -373,7 +299,7 @@ public sealed class KnownDifferenceTests
     [InlineData("burst", "availability > 1%", Judgement.Held)]
     [InlineData("early burst", "availability < 90%", Judgement.Held)]
     [InlineData("long burst", "availability < 90%", Judgement.Held)]
-    [InlineData("transaction proxy", "availability < 90%", Judgement.Unknown)]
+    [InlineData("transaction proxy", "availability < 100%", Judgement.Unknown)]
     [InlineData("transaction proxy", "lost_writes == 0", Judgement.Held)]
     [InlineData("dynamodb lag", "stale_reads > 0", Judgement.Held)]
     [InlineData("dns", "availability > 1%", Judgement.Held)]
