@@ -89,6 +89,10 @@ public static class Verdicts
             _ => Meaning(exit),
         };
 
+    /// <summary>Returns whether any run has an expectation or a required model.</summary>
+    internal static bool RequireAnything(IEnumerable<RunResult> runs) =>
+        runs.Any(run => run.Expectations.Count > 0 || run.Models.Any(model => !model.IsWarning));
+
     /// <summary>Describes the exit code of some runs, and mentions expectations that only produced a warning.</summary>
     internal static string DescribeExitCode(ExitCode exit, IReadOnlyList<RunResult> runs)
     {
@@ -99,7 +103,7 @@ public static class Verdicts
                 exit,
                 exit == ExitCode.Failed
                     ? expectations.Exists(one => one is { IsWarning: false, Judgement: Judgement.Failed })
-                    : expectations.Count > 0
+                    : RequireAnything(runs)
             );
     }
 

@@ -110,6 +110,8 @@ public sealed class StorageTests : ImportTestBase
     [InlineData("image: postgres", "/var/lib/postgresql/data/", false)]
     [InlineData("image: postgres", "/var/lib/postgresql/data2", true)]
     [InlineData("image: postgres", "/backups", true)]
+    [InlineData("image: postgres:18.1", "/var/lib/postgresql", false)]
+    [InlineData("image: postgres:18.1", "/var/lib/postgresql/data", true)]
     [InlineData("image: postgres, env: [{name: PGDATA, value: /pg/data}]", "/pg", false)]
     [InlineData("image: postgres, env: [{name: PGDATA, value: /pg/data}]", "/var/lib/postgresql/data", true)]
     [InlineData("image: bitnami/postgresql", "/bitnami/postgresql", false)]

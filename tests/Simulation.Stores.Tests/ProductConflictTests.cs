@@ -24,7 +24,8 @@ public sealed class ProductConflictTests
     [InlineData(
         "kind: kv-store, product: aurora, primary-backup: {primary: n2, fail-back: {after: 9s}, reads: any}"
     )]
-    [InlineData("kind: kv-store, failover: mongodb, protocol: raft, raft: {heartbeat-interval: 2s}")]
+    [InlineData("kind: kv-store, failover: mongodb, raft: {heartbeat-interval: 2s}")]
+    [InlineData("product: cockroachdb, shards: 2, consistency: linearizable")]
     [InlineData("kind: database, consistency: causal")]
     [InlineData("kind: kv-store, product: redis-sentinel, primary-backup: {step-down-after: 8s}")]
     [InlineData("kind: kv-store, primary-backup: {step-down-after: 8s}, product: redis-sentinel")]

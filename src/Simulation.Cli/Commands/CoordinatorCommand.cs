@@ -16,8 +16,8 @@ internal sealed class CoordinatorCommand : Command
         Run a standby coordinator, which continues a sweep if the sweep's process dies. Both need the same store.
 
         Examples:
-          simlab sweep scenarios/swarm.yaml --seeds 1..100000 --listen 10.0.0.5:5101 --store postgres://lab@db/lab
-          simlab coordinator --join 10.0.0.5:5101 --listen 10.0.0.6:5101 --store postgres://lab@db/lab
+          simlab sweep swarm.yaml --seeds 100000 --listen 10.0.0.5:5101 --tls lab.secret --store postgres://lab@db/lab
+          simlab coordinator --join 10.0.0.5:5101 --listen 10.0.0.6:5101 --tls lab.secret --store postgres://lab@db/lab
         """;
 
     private static readonly TimeSpan RejoinTimeout = TimeSpan.FromSeconds(10);

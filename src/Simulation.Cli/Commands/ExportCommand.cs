@@ -212,16 +212,25 @@ internal sealed class ExportCommand : Command
             case null:
                 return DefaultName.Write(usual, write);
             case "-":
-                using (MemoryStream bytes = new())
-                {
-                    write(bytes);
-                    _shell.Out.Write(Encoding.UTF8.GetString(bytes.GetBuffer(), 0, (int)bytes.Length));
-                }
+                PrintThroughFile(write);
 
                 return file;
             default:
                 FileOutput.WriteTo(file, () => AtomicFiles.Write(file, write));
                 return file;
+        }
+    }
+
+    /// <summary>A history can be larger than any string.</summary>
+    private void PrintThroughFile(Action<Stream> write)
+    {
+        using FileStream bytes = File.Create(Path.GetTempFileName(), 1 << 16, FileOptions.DeleteOnClose);
+        write(bytes);
+        bytes.Position = 0;
+        using var text = new StreamReader(bytes);
+        while (text.ReadLine() is { } line)
+        {
+            _shell.Out.Write(line + "\n");
         }
     }
 

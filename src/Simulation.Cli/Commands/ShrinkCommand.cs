@@ -148,7 +148,7 @@ internal sealed class ShrinkCommand : Command
 
         // A search that reaches its time limit has succeeded, so only an interrupt makes the result partial.
         path = parsed.GetValue(_file) is null
-            ? DefaultName.Write(path, text)
+            ? DefaultName.Write(path, _shell.IsInterrupted ? text + PartialOutput.ScenarioMarker : text)
             : PartialOutput.WriteScenario(_shell, path, text, _shell.IsInterrupted);
         if (path != "-")
         {

@@ -21,7 +21,7 @@ internal static class ReceivedCode
     {
         DirectoryInfo folder = Directory.GetParent(NativeFiles.RealPathOf(scenario))!;
         int levels = folder.Parent?.Name == "runs" ? 4 : 2;
-        while (levels-- > 0 && folder.Parent is { } parent && !HoldsOwnWork(parent))
+        while (levels-- > 0 && folder.Parent is { } parent && !HoldsOwnWork(parent, levels))
         {
             folder = parent;
         }
@@ -30,8 +30,11 @@ internal static class ReceivedCode
     }
 
     /// <summary>A user who works inside the results is still in the results.</summary>
-    private static bool HoldsOwnWork(DirectoryInfo folder) =>
-        folder.Name != PrintedCommand.DefaultRoot
+    private static bool HoldsOwnWork(DirectoryInfo folder, int levels) =>
+        !folder
+            .FullName.Split(Path.DirectorySeparatorChar)
+            .TakeLast(levels + 1)
+            .Contains(PrintedCommand.DefaultRoot)
         && IsWithin(Directory.GetCurrentDirectory(), folder.FullName);
 
     private static bool IsWithin(string path, string folder)

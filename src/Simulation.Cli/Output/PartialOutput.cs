@@ -14,6 +14,9 @@ internal static class PartialOutput
     /// <summary>The comment that ends a partial file, so that another partial file may replace it.</summary>
     private const string Marker = "simlab was stopped, so this file is a partial result.";
 
+    /// <summary>The last line of a partial scenario.</summary>
+    public const string ScenarioMarker = $"# {Marker}\n";
+
     /// <summary>Writes an HTML page, and returns its path.</summary>
     /// <exception cref="CommandFailure">The write failed.</exception>
     public static string WritePage(Shell shell, string path, string html, bool isPartial) =>
@@ -22,7 +25,7 @@ internal static class PartialOutput
     /// <summary>Writes a scenario file, and returns its path.</summary>
     /// <exception cref="CommandFailure">The write failed.</exception>
     public static string WriteScenario(Shell shell, string path, string yaml, bool isPartial) =>
-        Write(shell, path, yaml, isPartial ? $"# {Marker}\n" : null);
+        Write(shell, path, yaml, isPartial ? ScenarioMarker : null);
 
     /// <summary>Returns the path for a partial result, and prints it if it is not the usual one.</summary>
     /// <param name="isComplete">Returns whether the text of an existing file is a complete result.</param>

@@ -159,9 +159,8 @@ internal static class SoftwareFigures
             {
                 Tolerance = (0.15, 0.1),
             },
-            // Sentinels reach the old primary at their next dial. The recording's connections were younger than 15 s,
-            // so
-            // they were given up later than the model's, and its count is a lower bound.
+            // Sentinels reach the old primary at their next dial, which can be 3 s later in the model than it was in
+            // the recording. The real count is also only a lower bound.
             new(
                 "real-redis-sentinel",
                 LostWritesName,

@@ -131,7 +131,7 @@ internal sealed class StoreCpu(World world, string component, CpuPlan plan)
 
         // A node that joins without 'cores' is like the first server.
         int cores = node.Processor?.Cores ?? plan.Threads ?? _servers.Values.FirstOrDefault()?.Threads ?? 1;
-        int threads = Math.Min(plan.Threads ?? cores, cores);
+        int threads = Math.Min(Math.Min(plan.Threads ?? cores, cores), plan.Product.Connections ?? cores);
         _servers[node] = server = new ServerCpu(world.Loop, node, threads, plan.LimitsWith(threads));
 
         // Reports name a server's CPU after most of its work.

@@ -15,20 +15,14 @@ public sealed record RetryOptions
     [Option(
         "The timeout of each attempt, including the last. The client ignores a later reply. Without this key, it "
             + "retries after the workload's 'timeout' divided by the number of attempts, or after 250ms if "
-            + "that is longer, but still accepts a reply to an earlier attempt."
+            + "that is longer, but still accepts a reply to an earlier attempt.",
+        Default = "its part of the workload's 'timeout'"
     )]
     [AlsoWritten("per-try-timeout")]
     [Decision]
-    public SimDuration AttemptTimeout
-    {
-        get => WrittenAttemptTimeout ?? ShortestDefaultWait;
-        init => WrittenAttemptTimeout = value;
-    }
+    public SimDuration? AttemptTimeout { get; init; }
 
     internal static SimDuration ShortestDefaultWait => 250.Milliseconds;
-
-    /// <summary>The <c>attempt-timeout</c> that the scenario sets, or null.</summary>
-    internal SimDuration? WrittenAttemptTimeout { get; private init; }
 
     [Option("The delay before the first retry. It doubles with each further retry.")]
     [Decision(ProlongsWait = true)]

@@ -245,17 +245,10 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
 
     [Option(
         "Whether a refused connection fails the attempt. If false, the client keeps trying replicas until "
-            + "'timeout'. By default, the client of a store or broker keeps trying, and an HTTP client "
-            + "tries each replica once."
+            + "'timeout'.",
+        Default = "false for a store or broker, and an HTTP client tries each replica once"
     )]
-    public bool FailFast
-    {
-        get => WrittenFailFast ?? false;
-        init => WrittenFailFast = value;
-    }
-
-    /// <summary>The <c>fail-fast</c> that the scenario sets, or null.</summary>
-    internal bool? WrittenFailFast { get; private init; }
+    public bool? FailFast { get; init; }
 
     [Option(
         "The transport between clients and the component. 'tcp' retransmits a lost message after 200 ms and "

@@ -23,6 +23,7 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
     private readonly Dictionary<int, PendingCacheRequest> _pendingByCallId = [];
     private readonly Dictionary<int, PendingCacheRequest> _pendingByOperation = [];
     private TimerPool<PendingCacheRequest> _timers = null!;
+    private CallContext _callContext = null!;
     private ComponentCaller _storeCaller = null!;
     private StoreLoads _storeLoads = null!;
     private CacheNodeSelector _nodeSelector = null!;
@@ -43,9 +44,9 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
     protected override void OnStart()
     {
         TakeRole("application");
-        var callContext = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
-        _timers = new TimerPool<PendingCacheRequest>(callContext, "cache", OnRequestTimer);
-        _storeCaller = layout.NewStoreCaller(callContext, Random, OnStoreCallEnded);
+        _callContext = new CallContext((target, message) => Send(target, message), CreateTimer, Address);
+        _timers = new TimerPool<PendingCacheRequest>(_callContext, "cache", OnRequestTimer);
+        _storeCaller = layout.NewStoreCaller(_callContext, Random, OnStoreCallEnded);
         _storeLoads = new StoreLoads(
             _storeCaller,
             Address,
@@ -55,17 +56,17 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
             CallIdAllocator.Of(World),
             key => Announce(Cache.Stampede, key)
         );
-        _nodeSelector = new CacheNodeSelector(layout, Address.Node, callContext.Hosts);
+        _nodeSelector = new CacheNodeSelector(layout, Address.Node, _callContext.Hosts);
         if (layout.NearCacheMetrics is not null)
         {
             _nearCache = _options.Near is null ? null : new NearCache(_options, Random.Split("near"));
             _resendTimer = CreateTimer("invalidate", () => _invalidations!.Resend());
-            _invalidations = new InvalidationSender(layout, Address, callContext, _resendTimer, World);
+            _invalidations = new InvalidationSender(layout, Address, _callContext, _resendTimer, World);
         }
 
-        _coherence = new CacheCoherence(layout, _nearCache, _storeLoads, _invalidations, callContext, World);
-        _directCalls = new DirectCacheCalls(layout, callContext, _nodeSelector, _nearCache, _coherence);
-        _stepUpdates = new StepUpdates(layout, callContext, _nodeSelector, _coherence);
+        _coherence = new CacheCoherence(layout, _nearCache, _storeLoads, _invalidations, _callContext, World);
+        _directCalls = new DirectCacheCalls(layout, _callContext, _nodeSelector, _nearCache, _coherence);
+        _stepUpdates = new StepUpdates(layout, _callContext, _nodeSelector, _coherence);
     }
 
     /// <inheritdoc/>
@@ -252,7 +253,11 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
         pending.ForwardedAt = World.Loop.Now;
         pending.Timer = _timers.Start(pending, _options.NodeTimeoutFor(pending.Request));
         pending.Wait = pending.Request.Waits.BeginAttempt(Address, owner);
-        Send(owner, pending.Request.Sent(Monotonic));
+        _callContext.SendRequest(
+            owner,
+            pending.Request.Sent(Monotonic),
+            _options.NodeTimeoutFor(pending.Request)
+        );
     }
 
     private void Bypass(PendingCacheRequest pending)
@@ -284,7 +289,11 @@ internal sealed class CacheApplication(CacheLayout layout) : Process
             pending.Wait == default
                 ? waits.BeginAttempt(Address, pending.Target)
                 : pending.Wait.SentTo(pending.Target);
-        Send(pending.Target, new CacheMessage.Get(pending.CallId, pending.Request.Key) { Waits = waits });
+        _callContext.SendRequest(
+            pending.Target,
+            new CacheMessage.Get(pending.CallId, pending.Request.Key) { Waits = waits },
+            _options.LookupTimeoutFor(pending.Request)
+        );
     }
 
     private void Write(PendingCacheRequest pending)

@@ -140,7 +140,11 @@ internal sealed class DirectCacheCalls(
             ];
         call.Timer = Timers.Start(call, layout.Options.LookupTimeoutFor(request));
         call.Wait = request.Waits.BeginAttempt(context.Address, call.Awaited[0]);
-        context.Send(call.Awaited[0], request.Sent(context.Monotonic));
+        context.SendRequest(
+            call.Awaited[0],
+            request.Sent(context.Monotonic),
+            layout.Options.LookupTimeoutFor(request)
+        );
     }
 
     private void End(DirectCall call, KvReply reply)

@@ -88,7 +88,9 @@ internal sealed class ShardPlacement(IReadOnlyList<Node> nodes, KvStoreOptions s
             [
                 .. placement
                     .ChooseGroups(shards, factor, _nodeIndexesByShard)
-                    .Select((group, shard) => WithLeaderNode(placement, group, shard)),
+                    .Select(
+                        (group, shard) => WithLeaderNode(placement, group, _nodeIndexesByShard.Count + shard)
+                    ),
             ];
         _nodeIndexesByShard.AddRange(added);
         return

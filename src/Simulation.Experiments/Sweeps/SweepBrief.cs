@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Simulation.Experiments.Invocation;
@@ -55,7 +57,8 @@ internal sealed record SweepBrief(
     public string[]? ExtensionHashes { get; init; }
 
     /// <summary>
-    /// Tells apart the sweeps that differ only in their secrets, or null. It is too short to confirm a guess.
+    /// Tells apart the sweeps that differ only in their secrets, or null. It is slow to compute, like a stored
+    /// password.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? SecretsHash { get; init; }
@@ -80,7 +83,15 @@ internal sealed record SweepBrief(
         return SecretReferences.VariablesIn(all).Any()
             ? hidden with
             {
-                SecretsHash = RunId.Of(SecretReferences.Resolve(all)),
+                SecretsHash = Convert.ToHexStringLower(
+                    Rfc2898DeriveBytes.Pbkdf2(
+                        SecretReferences.Resolve(all),
+                        Encoding.UTF8.GetBytes(all),
+                        600_000,
+                        HashAlgorithmName.SHA256,
+                        3
+                    )
+                ),
             }
             : hidden;
     }

@@ -4,6 +4,7 @@ using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Reports;
 using Simulation.Results.Running;
+using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Search;
 
 namespace Simulation.Experiments.Sweeps;
@@ -102,13 +103,8 @@ internal sealed record SweepPlan(
         {
             HasExpectations = scenario.Runs.Any(run =>
                 run.Scenario
-                    is not {
-                        Expectations.Count: 0,
-                        Options.Check.Count: 0,
-                        Reached.Count: 0,
-                        LivenessLine: 0,
-                        HasPrograms: false
-                    }
+                    is not { Expectations.Count: 0, Reached.Count: 0, LivenessLine: 0, HasPrograms: false }
+                || run.Scenario.Options.Check.Any(RequiredModels.RequiresAny)
             ),
         };
     }

@@ -104,7 +104,9 @@ internal sealed class TrialProcess(SweepBrief spec, Action<string> warn) : IDisp
     private TrialResult GiveUp(int trial, TrialVerdict verdict, string because)
     {
         string words = _error.Text is { } message ? $": {message}" : "";
-        return new TrialResult(trial, verdict, "", "", because, $"{because} {AttemptsMax} times{words}", 0);
+        return TrialResults.Masked(
+            new(trial, verdict, "", "", because, $"{because} {AttemptsMax} times{words}", 0)
+        );
     }
 
     private bool SendTrials(IEnumerable<(int Trial, int Tries)> trials)

@@ -1,5 +1,6 @@
 using Simulation.Campaigns;
 using Simulation.Reports;
+using Simulation.Results.Problems;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
@@ -22,7 +23,33 @@ internal static class TrialResults
     /// <param name="trial">The trial number.</param>
     /// <param name="run">The run's result.</param>
     /// <param name="isGuided">Whether to include the coverage map for a guided sweep.</param>
-    public static TrialResult Of(int trial, RunResult run, bool isGuided)
+    public static TrialResult Of(int trial, RunResult run, bool isGuided) =>
+        Masked(Describe(trial, run, isGuided));
+
+    /// <summary>Returns the result of a trial that threw an exception.</summary>
+    public static TrialResult Of(int trial, Exception bug) =>
+        Masked(
+            new(
+                trial,
+                TrialVerdict.Error,
+                "",
+                "",
+                InternalError.SignatureOf(bug),
+                InternalError.Describe(bug),
+                0
+            )
+        );
+
+    /// <summary>Hides the secrets that an error repeats, because a sweep stores its text.</summary>
+    public static TrialResult Masked(TrialResult result) =>
+        result with
+        {
+            Signature = Redaction.Mask(result.Signature),
+            Because = Redaction.Mask(result.Because),
+            Group = result.Group is { } group ? Redaction.Mask(group) : null,
+        };
+
+    private static TrialResult Describe(int trial, RunResult run, bool isGuided)
     {
         if (run is { Applications: not null, Offences: [string violation, ..] })
         {
@@ -65,18 +92,6 @@ internal static class TrialResults
             Anomalies = verdict == TrialVerdict.Failed ? signature?.Anomalies : null,
         };
     }
-
-    /// <summary>Returns the result of a trial that threw an exception.</summary>
-    public static TrialResult Of(int trial, Exception bug) =>
-        new(
-            trial,
-            TrialVerdict.Error,
-            "",
-            "",
-            InternalError.SignatureOf(bug),
-            InternalError.Describe(bug),
-            0
-        );
 
     private static TrialReach ToTrialReach(RunResult run, bool isGuided)
     {

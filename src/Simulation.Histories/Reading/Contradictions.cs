@@ -37,7 +37,10 @@ internal static class Contradictions
 
     /// <summary>A value of another shape is a status, such as "OK" or true, and not the argument.</summary>
     private static bool HasSameShape(Value argument, Value result) =>
-        argument.IsNumber ? result.IsNumber : argument.IsList && argument.Items.Length == result.Items.Length;
+        argument.IsNumber ? result.IsNumber
+        : argument.IsList ? argument.Items.Length == result.Items.Length
+        : argument.AsText is not null
+            && result.AsText?.Equals("ok", StringComparison.OrdinalIgnoreCase) == false;
 
     private static (string, string)? FindInSteps(ReadOnlySpan<Value> invoked, ReadOnlySpan<Value> completed)
     {
@@ -66,6 +69,8 @@ internal static class Contradictions
             }
         }
 
-        return null;
+        return completed.Length > invoked.Length && invoked.Length > 0
+            ? ($"step {invoked.Length + 1} as {completed[invoked.Length]}", "no such step")
+            : null;
     }
 }

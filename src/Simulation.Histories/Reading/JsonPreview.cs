@@ -12,7 +12,7 @@ internal static class JsonPreview
     public static HashSet<string> KeysOf(ReadOnlySpan<char> beginning)
     {
         HashSet<string> keys = new(StringComparer.Ordinal);
-        if (TrimLeading(beginning) is not ['{', ..] text)
+        if (beginning.TrimStart() is not ['{', ..] text)
         {
             return keys;
         }
@@ -43,10 +43,8 @@ internal static class JsonPreview
 
     /// <summary>Returns whether the input begins with an array of arrays of objects.</summary>
     public static bool IsNestedArray(ReadOnlySpan<char> beginning) =>
-        TrimLeading(beginning) is ['[', .. var outer]
+        beginning.TrimStart() is ['[', .. var outer]
         && outer.TrimStart() is ['[', .. var inner]
         && inner.TrimStart("[], \t\r\n") is ['{', .. var first]
         && first.TrimStart() is ['"', ..];
-
-    private static ReadOnlySpan<char> TrimLeading(ReadOnlySpan<char> text) => text.TrimStart();
 }

@@ -56,6 +56,11 @@ internal static partial class DataDirectories
             return [.. declared.Where(one => one.Origin == declared[0].Origin).Select(one => one.Path)];
         }
 
+        if (VersionedPostgres().Match(part.Image) is { Success: true } image)
+        {
+            return [$"/var/lib/postgresql/{image.Groups["major"].Value}/docker"];
+        }
+
         bool isBitnami = part.Image.Contains("bitnami", StringComparison.Ordinal);
         return
         [
@@ -64,6 +69,10 @@ internal static partial class DataDirectories
             ),
         ];
     }
+
+    /// <summary>Matches the official image from version 18, which has a directory for each major version.</summary>
+    [GeneratedRegex(@"(^|/)postgres:(?<major>1[89]|[2-9]\d)\b")]
+    private static partial Regex VersionedPostgres();
 
     /// <summary>Matches a name and an absolute path, as in <c>--store=path=/a</c> or a YAML list.</summary>
     [GeneratedRegex(

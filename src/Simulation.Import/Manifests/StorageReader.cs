@@ -53,27 +53,25 @@ internal static partial class StorageReader
 
     /// <summary>Returns the ephemeral storage of the first workload that has it, or null.</summary>
     public static EphemeralStorage? Read(IEnumerable<Workload> workloads) =>
-        workloads.Select(one => Find(one, directories: null)).FirstOrDefault(one => one is not null);
+        workloads.Select(one => Find(one, server: null)).FirstOrDefault(one => one is not null);
 
     private static EphemeralStorage? ReadParts(IEnumerable<StorePart> parts) =>
-        parts
-            .Select(one => Find(one.Workload, DataDirectories.Of(one)))
-            .FirstOrDefault(one => one is not null);
+        parts.Select(one => Find(one.Workload, one)).FirstOrDefault(one => one is not null);
 
-    private static EphemeralStorage? Find(Workload workload, string[]? directories) =>
-        (workload.StorageScopes is null ? FindInPod(workload, directories) : FindInResource(workload))
+    private static EphemeralStorage? Find(Workload workload, StorePart? server) =>
+        (workload.StorageScopes is null ? FindInPod(workload, server) : FindInResource(workload))
             is { } evidence
             ? new(evidence.Location)
             : null;
 
     /// <summary>Returns the pod's spec if no persistent volume holds its data, or else null.</summary>
-    /// <param name="directories">Where the data may be, or null if it may be anywhere.</param>
-    private static YamlValue? FindInPod(Workload workload, string[]? directories)
+    /// <param name="server">The server whose directory has the data, or null if it may be anywhere.</param>
+    private static YamlValue? FindInPod(Workload workload, StorePart? server)
     {
-        IEnumerable<YamlValue> holders = workload.Containers.SelectMany(container =>
-            directories?.SelectMany(directory => MountOf(container, directory))
-            ?? container["volumeMounts"].Items
-        );
+        IEnumerable<YamlValue> holders =
+            server is { Container: { } own } && DataDirectories.Of(server) is { } directories
+                ? directories.SelectMany(directory => MountOf(own, directory))
+                : workload.Containers.SelectMany(container => container["volumeMounts"].Items);
         return workload.Containers.Count > 0 && !holders.Any(mount => IsPersistent(workload, mount))
             ? workload.Pod
             : null;

@@ -28,6 +28,9 @@ internal sealed partial class StorePart(
     /// <summary>The image of the server, or an empty string if an operator chooses it.</summary>
     public string Image { get; init; } = "";
 
+    /// <summary>The server's container, or null if no pod shows it.</summary>
+    public YamlValue? Container { get; init; }
+
     /// <summary>Whether each pod also runs a Sentinel.</summary>
     public bool HasSentinel { get; init; }
 
@@ -116,6 +119,7 @@ internal sealed partial class StorePart(
         {
             Product = product is null ? null : new(product, Source.Declared, main["image"].Location),
             Image = main["image"].Text ?? "",
+            Container = main,
             HasSentinel = hasSentinel,
         };
     }

@@ -123,7 +123,7 @@ internal sealed class StalledLinks : PacketRule, IEventTarget
                 stall.Links.EndWithRole && (stall.Ends.Dialer == process || stall.Ends.Listener == process);
         }
 
-        if (_stalls.Count > 0)
+        if (_world.Network.HasRules)
         {
             WakeAt(Now);
         }

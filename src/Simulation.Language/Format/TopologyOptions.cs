@@ -14,7 +14,7 @@ public sealed record TopologyOptions : IValidatedOptions
 
     [Option(
         "The region that counts as the first of 'regions', and so has the first leader or primary of a replica group. "
-            + "Shards, log partitions and Raft without a 'product' may lead elsewhere, and a run warns if they do. "
+            + "Log partitions and shards on their own nodes may lead elsewhere, and a run warns if they do. "
             + "A setting of a component that names a region or a node takes precedence.",
         Default = "the first region",
         Names = NameKind.Region

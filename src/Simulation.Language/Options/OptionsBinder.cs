@@ -103,7 +103,7 @@ internal sealed class OptionsBinder
             if (option is not null)
             {
                 int before = _context.Problems.ErrorCount;
-                BindOption(record, option, entry.Value, isPreset: start is not null);
+                BindOption(record, option, entry.Value, hasStart: start is not null);
                 if (_context.Problems.ErrorCount > before)
                 {
                     invalidKeys.Add(option.Key);
@@ -119,7 +119,7 @@ internal sealed class OptionsBinder
                     { } misspelt
                 )
                 {
-                    BindOption(record, misspelt, entry.Value, isPreset: start is not null);
+                    BindOption(record, misspelt, entry.Value, hasStart: start is not null);
                 }
 
                 invalidKeys.Add(intendedKey);
@@ -198,11 +198,11 @@ internal sealed class OptionsBinder
         return own;
     }
 
-    private void BindOption(object record, OptionProperty option, YamlNode node, bool isPreset)
+    private void BindOption(object record, OptionProperty option, YamlNode node, bool hasStart)
     {
         if (node is YamlMap map && OptionProperty.IsRecord(option.Type))
         {
-            object? start = isPreset ? InitialValueOf(record, option) : null;
+            object? start = hasStart ? InitialValueOf(record, option) : null;
             if (BindRecord(map, option.Type, [], $"'{option.Key}'", start) is { } nested)
             {
                 option.Property.SetValue(record, nested);

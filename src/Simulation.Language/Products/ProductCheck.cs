@@ -109,7 +109,11 @@ internal sealed class ProductCheck(KindCatalog kinds, ProblemList problems)
             .. component
                 .Entries.Select(entry => entry.Key.Text)
                 .Except(
-                    [.. model.Settings.Select(one => one.Name), .. model.Refused.Select(one => one.Name)],
+                    [
+                        .. model.Settings.Select(one => one.Name),
+                        .. model.Refused.Select(one => one.Name),
+                        StoreSpellings.Consistency,
+                    ],
                     StringComparer.Ordinal
                 ),
         ];

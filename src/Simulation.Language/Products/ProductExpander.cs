@@ -25,10 +25,13 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
         {
             var failover = new FailoverShorthands(scenario, kinds, problems);
             YamlMap rest = failover.SetAside(
-                StoreSpellings.Rewrite(written, problems),
+                StoreSpellings.WithProduct(written, problems),
                 out YamlMap shorthands
             );
-            YamlMap component = failover.Expand(new ProductCheck(kinds, problems).Check(rest), shorthands);
+            YamlMap component = failover.Expand(
+                StoreSpellings.WithShardConsistency(new ProductCheck(kinds, problems).Check(rest), problems),
+                shorthands
+            );
             if (NamedProduct.Of(component, kinds) is not { } product)
             {
                 return component;

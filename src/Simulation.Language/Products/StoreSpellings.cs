@@ -15,17 +15,13 @@ internal static class StoreSpellings
 
     private const string ShardConsistency = $"replication.{Consistency}";
 
-    public static YamlMap Rewrite(YamlMap component, ProblemList problems) =>
-        (component["kind"] as YamlScalar)?.Text switch
-        {
-            null or "kv-store" => WithProduct(component, problems),
-            "database" => WithShardConsistency(WithProduct(component, problems), problems),
-            _ => component,
-        };
-
-    private static YamlMap WithProduct(YamlMap component, ProblemList problems)
+    /// <summary>Returns a component with <c>product</c> in place of a store's <c>failover</c>.</summary>
+    public static YamlMap WithProduct(YamlMap component, ProblemList problems)
     {
-        if (component.EntryOf(Failover) is not { } written)
+        if (
+            KindOf(component) is not (null or "kv-store" or "database")
+            || component.EntryOf(Failover) is not { } written
+        )
         {
             return component;
         }
@@ -35,7 +31,16 @@ internal static class StoreSpellings
             return component.Without(Failover);
         }
 
-        if (component[NamedProduct.Key] is not (null or YamlScalar { Text: "off" }))
+        // A value from the command line overrides the file.
+        if (component[NamedProduct.Key] is { Span.IsOutside: true } && !written.Value.Span.IsOutside)
+        {
+            return component.Without(Failover);
+        }
+
+        if (
+            component[NamedProduct.Key] is not (null or YamlScalar { Text: "off" })
+            && !written.Value.Span.IsOutside
+        )
         {
             problems.Error(
                 ProblemCode.DoesNotFit,
@@ -58,15 +63,23 @@ internal static class StoreSpellings
         };
     }
 
-    private static YamlMap WithShardConsistency(YamlMap component, ProblemList problems)
+    /// <summary>Returns a component with a database's <c>consistency</c> under <c>replication</c>.</summary>
+    public static YamlMap WithShardConsistency(YamlMap component, ProblemList problems)
     {
-        if (component.EntryOf(Consistency) is not { } written)
+        if (KindOf(component) != "database" || component.EntryOf(Consistency) is not { } written)
         {
             return component;
         }
 
         // A value from the command line overrides the file.
-        if (component.At(ShardConsistency) is { Span.IsOutside: false } other)
+        if (
+            written.Value.Span.IsOutside
+            && component.EntryOf("replication") is { Value: YamlMap replication } entry
+        )
+        {
+            component = component.With(entry.Key, replication.Without(Consistency));
+        }
+        else if (component.At(ShardConsistency) is { Span.IsOutside: false } other)
         {
             problems.Error(
                 ProblemCode.DuplicateKey,
@@ -78,4 +91,6 @@ internal static class StoreSpellings
 
         return component.Without(Consistency).WithDefault(ShardConsistency, written.Value);
     }
+
+    private static string? KindOf(YamlMap component) => (component["kind"] as YamlScalar)?.Text;
 }

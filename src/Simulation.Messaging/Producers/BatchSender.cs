@@ -110,9 +110,9 @@ internal sealed class BatchSender
             }
         }
 
-        Array.ForEach(_links, ReleaseMovedBatches);
         bool isWhole = _links.Sum(link => link.LedPartitions.Count) == _image.TopicPartitions;
         _metadataTimer.Set(isWhole ? _options.MetadataMaxAge : MetadataPause);
+        Array.ForEach(_links, ReleaseMovedBatches);
         Drain();
     }
 

@@ -21,8 +21,7 @@ internal sealed class LinkProbe(IReadOnlyList<PacketRule> rules, Passage closed)
     private const int SampleCount = 4_096;
 
     /// <summary>The delay that a lost packet adds to a TCP stream.</summary>
-    /// <remarks>Source: RFC 6298. Linux waits at least 200 ms and doubles the wait each time.</remarks>
-    private static readonly SimDuration RetransmissionDelay = 200.Milliseconds;
+    private static readonly SimDuration RetransmissionDelay = TcpSchedule.WaitAfter(0, isDial: false);
 
     /// <summary>
     /// Replaces a bandwidth limit with a stateless rule, because probes would fill the real rule's queue.

@@ -58,8 +58,8 @@ internal sealed class Report
     /// <summary>Receives the bugs of single sections. If null, such a bug is thrown.</summary>
     internal ReportDefects? Defects { get; set; }
 
-    /// <summary>Whether any run has an expectation.</summary>
-    internal bool HasExpectations => Runs.Any(run => run.Expectations.Count > 0);
+    /// <summary>Whether any run has an expectation or a required model.</summary>
+    internal bool HasExpectations => Verdicts.RequireAnything(Runs);
 
     /// <summary>Each run with the checks that decide the exit code.</summary>
     internal IEnumerable<(RunResult Run, IReadOnlyList<ExpectationOutcome> Checks)> Checks =>

@@ -260,7 +260,8 @@ internal static class Redaction
         private bool FollowsLabel(ReadOnlySpan<char> before)
         {
             ReadOnlySpan<char> label = before.TrimEnd(" \n:=,-[{\"'\\");
-            return label.Length < before.Length && label.EndsWith(Label.Length == 0 ? "//" : Label);
+            return (label.Length < before.Length || Label is ['-', _])
+                && label.EndsWith(Label.Length == 0 ? "//" : Label);
         }
 
         private bool IsInName(string text, int start) =>

@@ -16,6 +16,12 @@ internal static class RequiredModels
             && one.Expectation.NamedModels().Contains((model.Workload, model.Model))
         ) || (cell.Options.Check.Any(check => Requires(check, model)) && !ExpectsViolation(cell, model));
 
+    /// <summary>Returns whether a violation of one of a check's models is a failure.</summary>
+    public static bool RequiresAny(CheckOptions check) =>
+        check.Severity is { } severity
+            ? severity == Severity.Error
+            : check.Models.Any(name => name != ConsistencyModels.AllOfThem);
+
     /// <summary>Few systems satisfy all models, so <c>all</c> is a question unless it has a severity.</summary>
     private static bool Requires(CheckOptions check, ModelOutcome model) =>
         check.History == model.Workload

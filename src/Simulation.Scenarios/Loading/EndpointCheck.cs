@@ -252,8 +252,8 @@ internal sealed class EndpointCheck(
             ),
             (
                 "fail-fast",
-                call.FailsFast && !(isStore && called.Language == ClientLanguage.Keys),
-                "a key-value store"
+                call.FailsFast && !(called.Kind.HoldsData && called.Language == ClientLanguage.Keys),
+                "a key-value store or a cache"
             ),
         ];
         foreach ((string key, _, string needed) in keys.Where(one => one.IsWrong))

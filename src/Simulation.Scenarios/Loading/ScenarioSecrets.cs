@@ -14,6 +14,12 @@ internal sealed class ScenarioSecrets
     private readonly HashSet<string> _names = new(StringComparer.Ordinal);
     private readonly HashSet<string> _secretParameters = new(StringComparer.Ordinal);
     private readonly Dictionary<string, SecretHint> _hintsByName = new(StringComparer.Ordinal);
+
+    /// <summary>
+    /// The arguments such as <c>-p${password}</c>, in which nothing separates a flag from a parameter.
+    /// </summary>
+    private readonly List<string> _joinedFlags = [];
+
     private bool _hasSecrets;
 
     /// <summary>Registers the secrets of a scenario, before or after its parameters are substituted.</summary>
@@ -49,6 +55,13 @@ internal sealed class ScenarioSecrets
         }
 
         Visit(name, value, TextOrigin.Scenario);
+        if (_secrets.Exists(one => one.Value == value.Text))
+        {
+            _secrets.AddRange(
+                _joinedFlags.Where(one => one[2..] == $"${{{name}}}").Select(one => (one[..2], value.Text))
+            );
+        }
+
         Flush(number);
     }
 
@@ -101,6 +114,11 @@ internal sealed class ScenarioSecrets
         if (name is "name" or "id" or "kind" or "product")
         {
             _names.Add(text);
+        }
+
+        if (text is ['-', _, '$', '{', ..])
+        {
+            _joinedFlags.Add(text);
         }
 
         if (!_hintsByName.TryGetValue(name, out SecretHint hint))

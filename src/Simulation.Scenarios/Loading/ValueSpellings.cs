@@ -70,7 +70,7 @@ internal sealed class ValueSpellings(YamlMap scenario, KindCatalog kinds, Proble
             );
         }
 
-        // The binder handles the other types, for which 'off' also overrides a preset.
+        // The binder handles the other types, for which 'off' also overrides a product.
         return map;
     }
 

@@ -49,7 +49,7 @@ internal static class WorkloadPlanner
             Transport = options.Transport,
             Endpoint = new EndpointContext(options.Endpoint) { Workload = options.Name },
             Consistency = RequestConsistency.Of(options.Reads, options.Writes),
-            WrittenFailFast = options.WrittenFailFast,
+            WrittenFailFast = options.FailFast,
             Start = SimTime.Zero + options.Starts,
             Stop = kind.Language == ClientLanguage.Messages ? stop - options.Drain : stop,
             DrainFrom = options.Drain > SimDuration.Zero ? stop - options.Drain : SimTime.MaxValue,
@@ -183,7 +183,7 @@ internal static class WorkloadPlanner
             : new RetryPlan
             {
                 Count = options.Max,
-                WrittenAttemptTimeout = options.WrittenAttemptTimeout,
+                WrittenAttemptTimeout = options.AttemptTimeout,
                 BackOff = options.Backoff,
                 HasJitter = options.Jitter == BackoffJitter.Full,
                 Budget = options.Budget,

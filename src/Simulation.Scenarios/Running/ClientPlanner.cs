@@ -104,13 +104,15 @@ internal sealed class ClientPlanner(ScenarioCell cell, IReadOnlyList<Component> 
                     / (limits.IsServedByAnyReplica(type, node) ? replicas.Count : 1);
             }
 
-            busiest = Math.Max(busiest, busy);
+            int clients = cell
+                .Workloads.Where(one =>
+                    one.Rate is null && WorkloadReach.Of(cell, one).Any(call => call.Component == name)
+                )
+                .Sum(one => (int)WorkloadPlanner.PeakRateOf(cell, one));
+            busiest = Math.Max(busiest, clients * busy);
         }
 
-        int clients = cell
-            .Workloads.Where(one => one.Rate is null)
-            .Sum(one => (int)WorkloadPlanner.PeakRateOf(cell, one));
-        return Math.Max(idle, (clients * busiest) - (load.Options.Think?.EstimateMeanSeconds() ?? 0));
+        return Math.Max(idle, busiest - (load.Options.Think?.EstimateMeanSeconds() ?? 0));
     }
 
     /// <summary>Returns the least common multiple of the group sizes, or else several times the largest.</summary>

@@ -8,7 +8,7 @@ namespace Simulation.Scenarios.Settings;
 /// <summary>A path, with its node in each of the <see cref="ScenarioCell.Stages"/> that has it.</summary>
 internal sealed record SettingPosition(string Path, YamlNode? Final, YamlNode? Written, YamlNode? Expanded)
 {
-    /// <summary>Whether an enclosing map names a product or a failover preset.</summary>
+    /// <summary>Whether an enclosing map names a product.</summary>
     public bool IsOfProduct { get; private init; }
 
     /// <summary>Whether the path is in a component whose kind marks no decisions.</summary>

@@ -39,7 +39,7 @@ internal interface IWorkbench
 
 /// <summary>The outcome of repeating a run with more faults.</summary>
 /// <param name="Playback">The text of the run's <c>playback.json</c>, or null if it could not run.</param>
-/// <param name="Resolved">The scenario that repeats the run. Its secrets are not masked.</param>
+/// <param name="Resolved">The scenario that repeats the run. It has references in place of its secrets.</param>
 /// <param name="Problems">Why there is no playback, or else warnings about the added faults.</param>
 internal sealed record Rerun(string? Playback, string Resolved, IReadOnlyList<string> Problems)
 {

@@ -71,7 +71,16 @@ internal static class ReportReader
             HasExpectations = root.GetProperty("runs")
                 .EnumerateArray()
                 .Any(run =>
-                    run.TryGetProperty("expectations", out JsonElement all) && all.GetArrayLength() > 0
+                    (run.TryGetProperty("expectations", out JsonElement all) && all.GetArrayLength() > 0)
+                    || (
+                        run.TryGetProperty("models", out JsonElement models)
+                        && models
+                            .EnumerateArray()
+                            .Any(model =>
+                                model.TryGetProperty("severity", out JsonElement severity)
+                                && severity.ValueEquals("error")
+                            )
+                    )
                 ),
             Designs =
             [

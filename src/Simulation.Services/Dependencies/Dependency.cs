@@ -88,7 +88,7 @@ internal sealed class Dependency(
     public Attempt Begin(Call call)
     {
         Attempt attempt = Tracker.Open(call, Now + (call.Timeout ?? attemptTimeout));
-        attempt.Request = routing.IsDriver ? Selector.Renew(call.Request.ForStore()) : call.Request;
+        attempt.Request = routing.IsOfStore ? Selector.Renew(call.Request.ForStore()) : call.Request;
         attempts.Add();
         if ((Mesh?.BeginCall() ?? FindRefusal(call)) is { } refusal)
         {
@@ -102,10 +102,18 @@ internal sealed class Dependency(
         return attempt;
     }
 
-    private string? FindRefusal(Call call) =>
-        Route.HasNoEndpoints ? Route.NoEndpoints
-        : call.ReplicaIndex is null && HealthChecks?.HasEjectedAll() == true ? "no replica is healthy"
-        : null;
+    private string? FindRefusal(Call call)
+    {
+        if (Route.HasNoEndpoints)
+        {
+            return Route.NoEndpoints;
+        }
+
+        // Discovery may know other replicas by now.
+        routing.Refresh();
+        bool isCurrent = call.ReplicaIndex is null && Route.IsFresh;
+        return isCurrent && HealthChecks?.HasEjectedAll() == true ? "no replica is healthy" : null;
+    }
 
     /// <summary>
     /// Handles a health reply. Returns false if it is not from one of this dependency's replicas.

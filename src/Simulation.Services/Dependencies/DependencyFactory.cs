@@ -86,7 +86,7 @@ internal sealed class DependencyFactory(
         bool propagatesDeadline = options.PropagatesDeadlines || isRpc;
         Route route = rules?.RouteTo(component) ?? component.RouteFor(address, number, callContext, random);
         bool hasOwnRouting =
-            rules is not null || options.Balance is { WrittenBy: not null } or { IsDefault: false };
+            rules is not null || options.Balance is { WrittenBy: not null } or { EjectsReplicas: true };
         DependencyRouting routing = CreateRouting(
             component,
             balancer,
@@ -162,7 +162,7 @@ internal sealed class DependencyFactory(
     ) =>
         new(balancer, selector, route)
         {
-            IsDriver = component.IsDataStore && rules is null,
+            IsOfStore = component.IsDataStore,
             IsRoundRobin = options.Balance.By == BalancerStrategy.RoundRobin,
             EjectsReplicas = options.Balance.EjectsReplicas,
             Rules = rules,

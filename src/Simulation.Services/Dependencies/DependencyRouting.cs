@@ -21,7 +21,10 @@ internal sealed class DependencyRouting(LoadBalancer balancer, ReplicaSelector s
     /// <summary>
     /// Whether the caller acts as a database driver, which probes dead hosts and sends them no requests.
     /// </summary>
-    public bool IsDriver { get; init; }
+    public bool IsDriver => IsOfStore && Rules is null;
+
+    /// <summary>Whether the callee is a store, at which each call is a new request.</summary>
+    public bool IsOfStore { get; init; }
 
     /// <summary>
     /// Whether the balancer has the default strategy. A driver then uses only the nearest region that has a healthy

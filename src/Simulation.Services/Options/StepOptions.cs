@@ -130,7 +130,7 @@ internal sealed record StepOptions : IValidatedOptions
     public Ratio? StoreErrors { get; init; }
 
     [Option(
-        "Whether a call to a key-value store fails once every replica has refused or redirected it, as with "
+        "Whether a call to a store or cache fails once every replica has refused or redirected it, as with "
             + "libpq. If false, it waits for a new primary until its timeout.",
         Default = "true with 'on-miss', and otherwise false"
     )]

@@ -187,7 +187,7 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
 
     [Option(
         "How long writes wait for an unresponsive backup in sync mode before it is removed from the "
-            + "view, the set of in-sync replicas. That needs a majority, unless promotion is by hand and there is no "
+            + "view, the set of in-sync replicas. That needs a majority, unless failover is manual and there is no "
             + "arbiter or witness. With 'regions', it applies to a whole region.",
         Min = "10ms"
     )]
@@ -245,7 +245,7 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
         );
 
     /// <summary>Whether a primary in sync mode needs a majority to drop a backup, which could otherwise win.</summary>
-    internal bool VotesOnViews => !Promotion.ByHand || Witnesses.Count > 0;
+    internal bool VotesOnViews => Promotion.IsAutomatic || Witnesses.Count > 0;
 
     /// <summary>Whether a write waits for only some of the recorded backups.</summary>
     internal bool AcknowledgesByQuorum =>

@@ -39,11 +39,7 @@ internal readonly record struct ReadRoute(
             return fallsBack && route.Refusal is not null ? new(role.IsServing) : route;
         }
 
-        if (
-            fallsBack
-            && role.Term is null
-            && !(self.TrueTime - self.CurrentAt < self.Options.HeartbeatInterval * 2)
-        )
+        if (fallsBack && role.Term is null && !SeesPrimary(client, self.Group))
         {
             from = ReadFrom.Nearest;
         }
@@ -67,6 +63,10 @@ internal readonly record struct ReadRoute(
         Refusal is not null ? KvReply.Refused(operation, Refusal)
         : IsTemporary ? KvReply.RedirectOnce(operation, Target)
         : KvReply.Redirect(operation, Target);
+
+    /// <summary>Returns whether a driver's heartbeats find a primary, without simulating their packets.</summary>
+    private static bool SeesPrimary(ProcessRef client, PrimaryBackupGroup group) =>
+        group.Replicas.Any(replica => client.World.Roles.IsLeading(replica) && client.Reaches(replica));
 
     private static ReadRoute ToStandby(GroupMember self, PrimaryTerm term, ProcessRef client)
     {

@@ -361,7 +361,9 @@ internal static class MongoDb
         && values.Choice("w") == "majority";
 
     private static bool NamesRaft(ProductValues values) =>
-        (values.Written("protocol") ?? values.Written("replication.protocol")) == "raft";
+        (values.Written("protocol") ?? values.Written("replication.protocol")) == "raft"
+        || (values.Written("consistency") ?? values.Written("replication.consistency")) == "linearizable"
+        || values.IsSet("raft");
 
     private static bool IsSharded(ProductValues values) =>
         (values.Written("shards") ?? "1") != "1"

@@ -7,8 +7,7 @@ namespace Simulation.Stores.Quorum;
 
 /// <summary>
 /// Keeps a node whose bootstrap has failed as a pending owner, until it has been silent for the ring delay or another
-/// move
-/// begins. Until then, each write to its ranges needs one more acknowledgement.
+/// move begins. Until then, each write to its ranges needs one more acknowledgement.
 /// </summary>
 /// <remarks>
 /// Source: Cassandra's StorageService, in which a node whose streams fail stays up and waits for an operator;

@@ -95,6 +95,9 @@ internal sealed class StreamLayout
     /// <summary>The tracker of settled broker records, or null for the built-in source.</summary>
     public SettledRecords? SettledTracker { get; }
 
+    /// <summary>Whether the job has failed for good. Flink's store of job results outlives a master.</summary>
+    public bool HasEnded { get; set; }
+
     public int PartitionCount { get; }
 
     /// <summary>The number of sink log entries that the audit has counted.</summary>

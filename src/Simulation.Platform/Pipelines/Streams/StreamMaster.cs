@@ -43,7 +43,6 @@ internal sealed class StreamMaster(StreamLayout layout) : Process
     private StreamHistory? _history;
     private ProcessTimer _heartbeatTimer = null!;
     private ProcessTimer _restartTimer = null!;
-    private bool _hasEnded;
     private JobCommand? _currentCommand;
     private SimTime _startedAt;
     private int _failureCount;
@@ -97,7 +96,7 @@ internal sealed class StreamMaster(StreamLayout layout) : Process
         }
     }
 
-    private bool HasFailed => _hasEnded || _restartTimer.IsSet;
+    private bool HasFailed => layout.HasEnded || _restartTimer.IsSet;
 
     /// <summary>Starts from the checkpoint that the stored pointer names.</summary>
     private void Resume(Value pointer)
@@ -230,17 +229,19 @@ internal sealed class StreamMaster(StreamLayout layout) : Process
 
     private void FailJob(string reason)
     {
-        layout.Meters.Restarts.Add();
         Announce(JobFailedEvent, reason);
         _checkpoints?.Stop();
         _failureCount = Monotonic - _startedAt > StableAfter ? 0 : _failureCount;
         if (layout.Setting.RestartBackoff is { } backoff)
         {
+            layout.Meters.Restarts.Add();
             _restartTimer.Set(backoff.DelayAfter(_failureCount++, Random));
         }
         else
         {
-            _hasEnded = true;
+            // The workers stop for an attempt that never runs.
+            layout.HasEnded = true;
+            Broadcast(_currentCommand! with { Attempt = _currentCommand.Attempt + 1, IsRunning = false });
         }
     }
 
