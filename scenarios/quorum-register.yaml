@@ -18,7 +18,7 @@ components:
   store: {kind: actors, run: Register, call-timeout: 250ms}
 
 workload:
-  - {name: load, target: store, clients: 6, rate: 80/s, keys: {count: 2}, mix: {read: 80%, write: 20%}, starts: 1s}
+  - {name: load, target: store, clients: 6, rate: 200/s, keys: {count: 2}, mix: {read: 80%, write: 20%}, starts: 1s, transport: datagrams}
 
 faults:
   - {id: loss, at: 3s, for: 7s, inject: packet-loss, loss: 25%}

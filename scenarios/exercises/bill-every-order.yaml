@@ -8,7 +8,7 @@ duration: 110s
 matrix: {seed: [1, 2, 3, 4, 5]}
 topology: {regions: {lab: {nodes: [n1, n2, n3, c1, c2]}}}
 components:
-  orders: {kind: message-broker, runs-on: [n1, n2, n3], partitions: 3, replicas: 3, min-in-sync: 1}
+  orders: {kind: message-broker, runs-on: [n1, n2, n3], partitions: 3, replicas: 3, min-in-sync: 1, session: 4s, heartbeat: 1s}
   bills: {kind: message-broker, runs-on: [n1, n2, n3], partitions: 3, replicas: 3, min-in-sync: 2}
   billing:
     kind: consumers

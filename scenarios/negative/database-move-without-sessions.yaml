@@ -31,6 +31,7 @@ workload:
     rate: 100/s
     keys: {count: 20, pick: uniform}
     timeout: 5s
+    transport: datagrams
     retry: {max: 4, attempt-timeout: 1s}
 
 faults:

@@ -84,7 +84,7 @@ public sealed class NetworkTests
                 "b 0 HostNotFound",
                 "b 0 HostNotFound",
                 "b 0 NetworkUnreachable",
-                "b 129 TimedOut",
+                "b 133 TimedOut",
             ];
             Assert.Equal(expected, cluster.Log);
             Assert.Equal(["c", "192.0.2.1"], cluster.Host.UnknownHosts);
@@ -107,7 +107,7 @@ public sealed class NetworkTests
 
             cluster.RunUntil(10);
 
-            Assert.Equal(["a 7 b"], cluster.Log);
+            Assert.Equal(["a 5 b"], cluster.Log);
             Assert.True(cluster.Host.IsListening(cluster.A, Port));
         });
 

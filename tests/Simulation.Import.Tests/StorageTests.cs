@@ -126,6 +126,25 @@ public sealed class StorageTests : ImportTestBase
         bool isEphemeral
     ) => Assert.Equal(isEphemeral, IsMarked(WithVolume(Pods("db", 1, container), path: path)));
 
+    [Fact]
+    public void The_volume_of_a_sidecar_does_not_hold_the_data() =>
+        Assert.True(
+            IsMarked(
+                """
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: db}
+                spec:
+                  volumeClaimTemplates: [{metadata: {name: copies}}]
+                  template:
+                    spec:
+                      containers:
+                        - {name: server, image: postgres}
+                        - {name: backup, image: example/backup, volumeMounts: [{name: copies, mountPath: /var/lib/postgresql}]}
+                """
+            )
+        );
+
     [Theory]
     [InlineData("[{metadata: {name: data}}]", false)]
     [InlineData("[]", true)]

@@ -44,6 +44,9 @@ internal sealed record ProductFeatures(string Source)
     /// <summary>Whether a session carries one logical time for all shards, instead of a position in each.</summary>
     public bool HasClusterTime { get; init; }
 
+    /// <summary>Whether the product only hosts a server, so that every generic isolation level is right.</summary>
+    public bool HostsAnyServer { get; init; }
+
     /// <summary>Whether requests pass through routers even if there is only one shard.</summary>
     public bool AlwaysHasRouters { get; init; }
 

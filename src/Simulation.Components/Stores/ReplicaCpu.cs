@@ -33,8 +33,21 @@ internal interface IForwardedRequest : ICarriesOperations, IRequestMessage
 {
     KvRequest Request { get; }
 
-    void ICarriesOperations.Count(OperationCounter counter) =>
-        counter.SetDelegated(!KvFunctions.IsRead(Request.Function));
+    /// <summary>Whether the receiver does all of the work.</summary>
+    bool IsRelayed => false;
+
+    void ICarriesOperations.Count(OperationCounter counter)
+    {
+        bool isWrite = !KvFunctions.IsRead(Request.Function);
+        if (IsRelayed)
+        {
+            counter.SetExecuted(isWrite, CpuPriority.Request, mayRefuse: true);
+        }
+        else
+        {
+            counter.SetDelegated(isWrite);
+        }
+    }
 }
 
 /// <summary>Writes that another replica has accepted, and that the receiver executes without a shared log.</summary>

@@ -9,9 +9,12 @@ using Simulation.Kernel.Time;
 namespace Simulation.DataTier.Caches;
 
 /// <summary>The messages between applications and cache nodes.</summary>
-internal closed record CacheMessage
+internal closed record CacheMessage : IMayBeLost
 {
     private CacheMessage() { }
+
+    /// <summary>Only a lookup has a caller that waits. The option <c>invalidate</c> decides about the others.</summary>
+    bool IMayBeLost.IsRetransmitted => this is Get or Got;
 
     /// <summary>Looks up a key on a cache node.</summary>
     public sealed record Get(int Call, string Key) : CacheMessage, ISized, ICarriesOperations

@@ -12,7 +12,15 @@ internal static class IgnoredDatabaseOptions
 
     private static IEnumerable<IgnoredOption> OfIsolation(DatabaseOptions options)
     {
-        if (options is not { Isolation: { } level, Product: not null, ProductLevel: null })
+        if (
+            options
+            is not {
+                Isolation: { } level,
+                Product: not null,
+                ProductLevel: null,
+                Features.HostsAnyServer: false
+            }
+        )
         {
             yield break;
         }

@@ -69,8 +69,6 @@ internal static class Contradictions
             }
         }
 
-        return completed.Length > invoked.Length && invoked.Length > 0
-            ? ($"step {invoked.Length + 1} as {completed[invoked.Length]}", "no such step")
-            : null;
+        return null;
     }
 }

@@ -445,7 +445,8 @@ public sealed class Network
     private void ScheduleRetransmit(in Packet packet)
     {
         if (
-            packet is { Connection: null, Message: not LivenessProbe }
+            packet
+                is { Connection: null, Message: not (LivenessProbe or IMayBeLost { IsRetransmitted: false }) }
             && IsPooled(packet.Source, packet.Target)
         )
         {

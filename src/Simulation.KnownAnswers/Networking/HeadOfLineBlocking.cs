@@ -31,7 +31,7 @@ internal static class HeadOfLineBlocking
         new(
             "TCP-LINE",
             "100 messages per second, on one shared connection or on separate connections. 1% are lost and "
-                + "retransmitted after 200 ms: the fraction that is delayed.",
+                + "retransmitted after 208 ms: the fraction that is delayed.",
             "1 - (1 - p) exp(-l p r): a message is delayed if it is lost, or if another was lost during the "
                 + "preceding time r",
             Measure,
@@ -40,7 +40,7 @@ internal static class HeadOfLineBlocking
 
     private static IEnumerable<KnownAnswer> Measure(Experiment experiment)
     {
-        yield return MeasureLateFraction("shared connection", 0.189457, connectionCount: 1, experiment);
+        yield return MeasureLateFraction("shared connection", 0.195915, connectionCount: 1, experiment);
         yield return MeasureLateFraction("separate connections", 0.01, SeparateConnections, experiment);
     }
 

@@ -22,8 +22,8 @@ internal static class RetransmissionBackoff
             "TCP-CUT",
             "A TCP connection carries one message per second, and the network is partitioned for 30 s: the "
                 + "time from the start of the partition to the next delivery.",
-            "RFC 6298, section 5: retransmissions at 0.2 (2^k - 1) s, with Linux's minimum timeout of 200 "
-                + "ms",
+            "RFC 6298, section 5, and RFC 8985: Linux repeats a segment after 0.208 x 2^k s. A real Redis replica "
+                + "resumed after 53 s",
             experiment => [Measure(experiment)],
             Datagrams
         );
@@ -51,7 +51,7 @@ internal static class RetransmissionBackoff
 
         return new KnownAnswer(
             "outage in s",
-            51,
+            53.248,
             Estimate.Certain(deliveries.FirstAt is { } firstAt ? (firstAt - start).TotalSeconds : double.NaN),
             Tolerance.Exactly
         );

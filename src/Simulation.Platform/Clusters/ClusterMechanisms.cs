@@ -1,3 +1,4 @@
+using Simulation.Components.Calls;
 using Simulation.Components.Clusters.Objects;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
@@ -120,8 +121,14 @@ internal sealed class ClusterMechanisms(World world, string cluster, ClusterOpti
         }
         else if (isDeleted && before.IsReady && settings?.PreStop == SimDuration.Zero)
         {
-            log.Add(component, "no-pre-stop", new Explained(Error: ServiceErrors.Stopping))?.Text =
+            const string Text =
                 "without a preStop delay, a pod was stopped while callers still had its address";
+            log.Add(component, "no-pre-stop", new Explained(Error: ServiceErrors.Stopping))?.Text = Text;
+            log.Add(
+                component,
+                "no-pre-stop-refusal",
+                new Explained(Error: Caller<KvCall>.ConnectionRefused)
+            )?.Text = Text;
         }
     }
 }

@@ -234,7 +234,7 @@ public sealed class ScenarioLoader
         return
             _designs.Apply(map, parameters, cell, _context.Kinds) is var (design, values)
             && new Totals(_problems).CheckBlocks(design)
-            ? Bind(ReferencedSecrets.Resolve(design), values, cell)
+            ? Bind(ReferencedSecrets.ResolveDesign(design), values, cell)
             : null;
     }
 

@@ -11,6 +11,10 @@ internal static class ReferencedSecrets
     public static YamlMap Resolve(YamlMap map) =>
         ScalarsOf(map).Any(HasReference) ? (YamlMap)Resolve((YamlNode)map) : map;
 
+    /// <summary>Does so for one design. The matrix lists all designs, and has its secrets already.</summary>
+    public static YamlMap ResolveDesign(YamlMap design) =>
+        ScalarsOf(design.Without("matrix")).Any(HasReference) ? Resolve(design) : design;
+
     /// <summary>Reports the references that remain in the parts that a run uses.</summary>
     public static void ReportUnset(IEnumerable<YamlNode> used, ProblemList problems)
     {

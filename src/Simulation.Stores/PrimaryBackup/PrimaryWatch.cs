@@ -57,11 +57,7 @@ internal sealed class PrimaryWatch
     /// <summary>Whether a candidate that was just granted an epoch may still report.</summary>
     public bool IsReserved => Now - _lastGrant?.At < Reservation;
 
-    /// <summary>The service that stores a lease is another product, with a monotonic clock.</summary>
-    private SimTime Now =>
-        _options.Arbiter.By == ArbiterKind.Lease
-            ? _context.Monotonic
-            : _options.Rules.TimeAt(_context.Address);
+    private SimTime Now => _options.Rules.TimeAt(_context.Address);
 
     /// <summary>Stores a primary's record and returns true, unless a later epoch has been promised.</summary>
     public bool TryRenew(Renewal renewal)

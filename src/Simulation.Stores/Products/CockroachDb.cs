@@ -183,7 +183,7 @@ internal static class CockroachDb
                 new DiskDependence(BlockingSync: 1.Seconds) { SyncsHeartbeats = true }
             )
             {
-                WaitsForLeader = false,
+                OnlyRelays = true,
             },
             Keys = values.RunsTransactions() ? [("isolation", "serializable"), .. DeadlockKeys(values)] : [],
         };

@@ -31,7 +31,7 @@ internal static class KubernetesEviction
             Assumptions =
             [
                 Approximation(
-                    "The volume is modelled as synchronous standbys on the other nodes, so all writes survive the move."
+                    "The volume is modelled as standbys on a majority of the nodes, so all writes survive the move."
                 ),
             ],
             Expand = _ => new(PrimaryBackupStore.Name, Options) { Nodes = 3 },
@@ -40,12 +40,11 @@ internal static class KubernetesEviction
     private static PrimaryBackupOptions Options =>
         new()
         {
-            Mode = ReplicationMode.Sync,
+            Mode = ReplicationMode.Majority,
             HeartbeatInterval = 1.Seconds,
             // The last status update is up to 10 s older than the failure, and is checked up to 5 s late.
             ElectionTimeout = 40.Seconds,
             ElectionSpread = new Ratio(375_000),
-            ViewTimeout = 3.Seconds,
             Promotion = new PromotionOptions
             {
                 Decision = Timing.Between(300.Seconds, 300.Seconds),

@@ -260,7 +260,6 @@ internal static class Patroni
             {
                 TimesEachRenewal = isLeased,
                 DrawsSyncBackups = true,
-                UsesWallClock = true,
                 ReplicationLink = Streaming,
                 FollowDelayMax = loop,
                 MaxConnections = values.ConnectionLimit(),

@@ -20,7 +20,12 @@ internal static class StoreFeatures
 
     /// <summary>The server in the pod is unknown.</summary>
     public static ProductFeatures Volume { get; } =
-        new("Kubernetes, \"StatefulSets\"") { AsyncIndex = NotModelled, TransactionalIndex = NotModelled };
+        new("Kubernetes, \"StatefulSets\"")
+        {
+            AsyncIndex = NotModelled,
+            TransactionalIndex = NotModelled,
+            HostsAnyServer = true,
+        };
 
     public static ProductFeatures Citus { get; } =
         Postgres with

@@ -9,8 +9,7 @@ public sealed class InterruptedMoveTests
     private const string Serializable = "kind: database, isolation: serializable";
     private const string Synchronous = Serializable + ", replication: {factor: 2, mode: sync}";
     private const string Appends = "kind: list-append";
-    private const string Retried =
-        "rate: 20/s, keys: {count: 60, pick: uniform}, timeout: 4s, retry: {max: 3, attempt-timeout: 1s}";
+    private const string Light = "rate: 20/s, keys: {count: 60, pick: uniform}, timeout: 4s";
 
     [SlowTheory]
     [InlineData(Serializable)]
@@ -112,7 +111,7 @@ script: |
         {
             new MoveScenario(
                 $"{database}, shards: 2, storage: {{data: {90 * scale}MB, memory: {scale}GB}}",
-                $"{load}, {Retried}",
+                $"{load}, {Light}{MoveScenario.RetryOf(load)}",
                 $"{Grow}, move: {{rate: {10 * scale}MB/s}}",
                 $"at: 6s, for: 5s, inject: {fault}"
             )

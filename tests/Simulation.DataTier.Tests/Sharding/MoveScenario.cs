@@ -50,4 +50,10 @@ expect: [{{string.Join(", ", expectations.Select(one => $"{{that: {one}}}"))}}]
         TestScenario.AssertHeld(run, yaml);
         return run;
     }
+
+    /// <summary>Returns a workload's retries. A retried transaction can append twice, so such a workload has none.</summary>
+    public static string RetryOf(string load) =>
+        load.Contains("list-append", StringComparison.Ordinal)
+            ? ""
+            : ", retry: {max: 3, attempt-timeout: 1s}";
 }

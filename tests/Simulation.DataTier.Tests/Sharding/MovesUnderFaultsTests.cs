@@ -79,7 +79,7 @@ public sealed class MovesUnderFaultsTests
         {
             RunResult run = new MoveScenario(
                 $"shards: 2, {database}",
-                $"{load}, rate: 15/s, keys: {{count: 24}}, timeout: 4s, retry: {{max: 3, attempt-timeout: 1s}}",
+                $"{load}, rate: 15/s, keys: {{count: 24}}, timeout: 4s{MoveScenario.RetryOf(load)}",
                 $"at: 5s, inject: add-shard, {move}",
                 $"at: 8s, inject: split-shard, shard: 0, {move}",
                 $"at: 11s, inject: remove-shard, shard: 2, {move}"

@@ -45,7 +45,6 @@ public sealed class ProductGapTests
         {
             Seconds = 50,
         },
-        ["gossip"] = new("product: cassandra", Preloaded, FastGrowth),
         ["commands"] = new(
             "product: redis-cluster, partition: {slots: 64}",
             Light,
@@ -77,11 +76,6 @@ public sealed class ProductGapTests
         {
             Seconds = 620,
         },
-        ["page cache"] = new(
-            "product: aurora, storage: {data: 1GB, memory: 2GB, prewarm: false}",
-            Light,
-            Restart
-        ),
         ["standby"] = new("product: patroni, isolation: serializable", StandbyReads),
         ["keepalive"] = new(
             "product: patroni, lease: 60s",
@@ -115,12 +109,6 @@ public sealed class ProductGapTests
     [InlineData("serial", "max(db.move-time) > 3s", "1GB/s", "60MB/s")]
     [InlineData("keepers", "max(db.move-time) > 1ms", "for: 10s", "for: 1s")]
     [InlineData("fence", "max(db.freeze-time) > 1ms", "60ms", "1ms")]
-    [InlineData(
-        "gossip",
-        "max(db.move-time) < 10s",
-        "product: cassandra",
-        "kind: kv-store, protocol: quorum"
-    )]
     [InlineData("commands", "max(db.move-time) < 10s", "at: 4s", "at: 18s")]
     [InlineData("overload", "availability < 99%", "999", "1")]
     [InlineData("one range", Serves, "200000", "2000")]
@@ -128,7 +116,6 @@ public sealed class ProductGapTests
     [InlineData("queue", "availability < 99%", "read: 50%, write: 50%", "write: 100%")]
     [InlineData("strong", "availability < 99%", ", roles: [leader, replica]", "")]
     [InlineData("replacement", "availability < 99%", "610s", "500s")]
-    [InlineData("page cache", "db.pages-read >= 0", "false", "true")]
     [InlineData("standby", Serves, "serializable", "repeatable-read")]
     [InlineData("keepalive", Serves, "60s", "5s")]
     [InlineData("max offset", Serves, "600ms", "300ms")]

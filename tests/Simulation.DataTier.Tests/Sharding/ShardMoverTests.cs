@@ -135,7 +135,10 @@ public sealed class ShardMoverTests
 
     [SlowTheory]
     [InlineData(Generic, 400 / 2 / 2)]
-    [InlineData("product: cassandra, replication_factor: 4, replication: {factor: 4}", 400 / 2 * 4 / 5)]
+    [InlineData(
+        "product: cassandra, ring_delay_ms: 0, replication_factor: 4, replication: {factor: 4}",
+        400 / 2 * 4 / 5
+    )]
     public void Store_behind_a_key_router_moves_only_its_own_keys(string database, int megabytes) =>
         AssertMoves(
             new MoveScenario(database, Preloaded, Grow + ", move: {rate: 100MB/s}")
@@ -205,7 +208,7 @@ public sealed class ShardMoverTests
 
     [SlowTheory]
     [InlineData("product: citus, shards: 3", 200 / 4)]
-    [InlineData("product: cassandra", 200 * 3 / 4)]
+    [InlineData("product: cassandra, ring_delay_ms: 0", 200 * 3 / 4)]
     public void Written_record_size_is_the_size_of_each_moved_row(string database, int megabytes)
     {
         var scenario = new MoveScenario(

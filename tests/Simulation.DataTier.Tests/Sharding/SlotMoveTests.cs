@@ -53,7 +53,11 @@ public sealed class SlotMoveTests
     [InlineData(FewSlots, "rate: 200/s", "linearizable")]
     [InlineData(FewSlots + ", routing: proxy", "rate: 200/s", "linearizable")]
     [InlineData(FewSlots + ", appendfsync: always", "rate: 500/s, kind: counter", "counter")]
-    [InlineData(FewSlots + ", cpu: {read: 8ms, write: 8ms}", "rate: 420/s, kind: counter", "counter")]
+    [InlineData(
+        FewSlots + ", cpu: {read: 8ms, write: 8ms, max-wait: 200ms}",
+        "rate: 420/s, kind: counter",
+        "counter"
+    )]
     [InlineData(FewSlots, "rate: 200/s, writes: {ack: 2}", "linearizable")]
     [InlineData(
         FewSlots,

@@ -33,7 +33,7 @@ public sealed class ProtocolTests
     [InlineData("raft", "local-reads", 10)]
     [InlineData("counter", "one-slot", 1)]
     [InlineData("shardkv", "checks-owner-early", 5)]
-    [InlineData("shardkv", "ids-stay-behind", 11)]
+    [InlineData("shardkv", "ids-stay-behind", 27)]
     [InlineData("percolator", "commit-unchecked", 2)]
     public void A_swarm_finds_a_planted_bug_within_100_trials(string name, string bug, int witness) =>
         FindFailure(Read(name), Enumerable.Range(1, 100), witness, $"bug={bug}");

@@ -179,20 +179,20 @@ public sealed class ScriptMetricTests
     }
 
     [SlowTheory]
-    [InlineData("1", Judgement.Unknown)]
-    [InlineData("'majority'", Judgement.Held)]
-    public void A_known_gap_that_a_call_meets_withholds_the_pass(string ack, Judgement verdict)
+    [InlineData("redis-sentinel", Judgement.Unknown)]
+    [InlineData("patroni", Judgement.Held)]
+    public void A_known_gap_that_a_call_meets_withholds_the_pass(string product, Judgement verdict)
     {
         string text = $$"""
             scenario: v1
             name: gap
             duration: 20s
             topology: {regions: {eu: {nodes: [a, b, c]} } }
-            components: {db: {product: mongodb, runs-on: [a, b, c]} }
+            components: {db: {product: {{product}}, runs-on: [a, b, c]} }
             workload: [{name: users, target: db, run: user, rate: 2/s}]
-            faults: [{id: crash, inject: crash, nodes: [a, b, c], at: 15s, for: 1s}]
+            faults: [{id: move, inject: move-leaders, component: db, at: 5s}]
             script: |
-              export async function user() { await db.put("k", 1, {ack: {{ack}} }); check("x", true); }
+              export async function user() { await db.put("k", 1); check("x", true); }
             """;
 
         ExpectationOutcome outcome = TestScenario.Run(TestScenario.Load(text)[0]).Expectations[0];

@@ -18,7 +18,7 @@ public sealed class CoordinatorCpuTests
         RunResult run = new CpuScenario($"product: citus, shards: {workers}")
         {
             Cpu =
-                $"{{read: 1ms, write: {140 * Slowdown}us, route: {200 * Slowdown / coordinatorCores}us, threads: 1}}",
+                $"{{read: 1ms, write: {140 * Slowdown}us, route: {200 * Slowdown / coordinatorCores}us, threads: 1, max-wait: 200ms}}",
         }.Run(1.3 * published / Slowdown);
 
         Assert.Equal(published, CpuScenario.Goodput(run) * Slowdown, 0.12 * published);

@@ -151,7 +151,7 @@ public sealed class CpuCostTests
 
     // With four nodes, a write has three replicas, and one coordinator in four is not among them.
     [SlowTheory]
-    [InlineData("product: cassandra", "write", 4 * (3 + (0.1 * 2.25) + (0.3 / 4)))]
+    [InlineData("product: cassandra, ring_delay_ms: 0", "write", 4 * (3 + (0.1 * 2.25) + (0.3 / 4)))]
     [InlineData("kind: kv-store, protocol: quorum", "write", 4 * (3 + (0.1 * 2.25) + (0.3 / 4)))]
     [InlineData("kind: cache, of: store, pattern: read-through", "read", 2)]
     [InlineData("kind: cache, of: store, pattern: cache-aside, negative-ttl: 1h", "read", 2 + 4)]
@@ -224,7 +224,8 @@ public sealed class CpuCostTests
                   }
                 """,
         };
-        double prepares = 2 * (1 - (1.0 / shards));
+        // A prepare record costs 45% of a write.
+        double prepares = 0.45 * 2 * (1 - (1.0 / shards));
         double capacity = shards * 1_000 / ((2 * 2) + ((2 + prepares) * 4 * (1 + (0.1 * (replicas - 1)))));
 
         Assert.InRange(Goodput(scenario.Run(3 * capacity)) / capacity, 0.9, 1.1);
@@ -287,7 +288,7 @@ public sealed class CpuCostTests
         TestScenario.AssertHeld(
             new CpuScenario($"kind: cache, of: store, pattern: {pattern}, negative-ttl: 1h")
             {
-                Cpu = "{read: 2ms, write: 10us, threads: 1}",
+                Cpu = "{read: 2ms, write: 10us, threads: 1, max-wait: 20ms}",
                 Others = $"store: {{{Raft}}}",
                 Load = Reads,
                 Keys = 10,

@@ -49,7 +49,11 @@ public sealed class CpuLawTests
     [MemberData(nameof(All))]
     public void Overloaded_store_regains_its_capacity_after_a_one_way_partition(string store)
     {
-        CpuScenario scenario = Of(store) with { Cpu = "{read: 10ms, write: 20ms, threads: 1}", Seconds = 25 };
+        CpuScenario scenario = Of(store) with
+        {
+            Cpu = "{read: 10ms, write: 20ms, threads: 1, max-wait: 200ms}",
+            Seconds = 25,
+        };
         if (store.Contains("etcd", StringComparison.Ordinal))
         {
             // Clients would stay on the former leader, where a forwarded write costs 1.4 writes instead of 1.2.
@@ -84,7 +88,7 @@ public sealed class CpuLawTests
     public void Doubling_both_costs_halves_the_capacity(string store)
     {
         CpuScenario fast = Of(store) with { Load = "target: db, mix: {read: 50%, write: 50%}" };
-        CpuScenario slow = fast with { Cpu = "{read: 4ms, write: 8ms, threads: 1}" };
+        CpuScenario slow = fast with { Cpu = "{read: 4ms, write: 8ms, threads: 1, max-wait: 200ms}" };
 
         Assert.InRange(Goodput(fast.Run(2_000)) / Goodput(slow.Run(1_000)), 1.8, 2.2);
     }

@@ -44,11 +44,15 @@ public sealed class ApplyStageTests
 
     /// <summary>A real replica applies 24 writes a second, so 600 writes in 4 s leave it 21 s behind.</summary>
     [SlowTheory]
-    [InlineData("mysql-orchestrator", 50, "rto > 19s")]
-    [InlineData("mysql-orchestrator", 50, "rto < 27s")]
-    [InlineData("mysql-orchestrator, kind: kv-store", 50, "rto > 19s")]
-    [InlineData("mysql-orchestrator, replica_parallel_workers: 64", 50, "rto < 17s")]
-    [InlineData("mysql-orchestrator, replica_parallel_workers: 0", 50, "availability == 0%, during: 8s..45s")]
+    [InlineData($"mysql-orchestrator, {Delay}: true", 50, "rto > 19s")]
+    [InlineData($"mysql-orchestrator, {Delay}: true", 50, "rto < 27s")]
+    [InlineData($"mysql-orchestrator, {Delay}: true, kind: kv-store", 50, "rto > 19s")]
+    [InlineData($"mysql-orchestrator, {Delay}: true, replica_parallel_workers: 64", 50, "rto < 17s")]
+    [InlineData(
+        $"mysql-orchestrator, {Delay}: true, replica_parallel_workers: 0",
+        50,
+        "availability == 0%, during: 8s..45s"
+    )]
     [InlineData($"mysql-orchestrator, {Delay}: true", 8, "availability > 0%")]
     [InlineData("vitess, shards: 1, durability-policy: semi_sync", 50, "rto > 19s")]
     public void A_promoted_replica_applies_its_backlog_and_loses_nothing(
@@ -58,9 +62,9 @@ public sealed class ApplyStageTests
     ) => TestScenario.AssertHeld(CrashAfterBurst(product, seconds, claim));
 
     [SlowTheory]
-    [InlineData(4, Judgement.Unknown)]
+    [InlineData(4, Judgement.Failed)]
     [InlineData(64, Judgement.Held)]
-    public void A_backlog_may_be_lost_if_orchestrator_does_not_wait(int workers, Judgement expected)
+    public void A_backlog_is_lost_if_orchestrator_does_not_wait(int workers, Judgement expected)
     {
         string product = $"mysql-orchestrator, {Delay}: false, replica_parallel_workers: {workers}";
 

@@ -92,7 +92,13 @@ public sealed class ProductSettingTests
         ("mysql-orchestrator", "prefer: [n3]", Asynchronous, CrashThenN3, Stops + "51s..56s"),
         ("mysql-orchestrator", "prefer_not: [n2]", Asynchronous, CrashThenN3, Stops + "51s..56s"),
         ("mysql-orchestrator", "must_not: [n2, n3]", "", Crash, Stops + "11s..60s"),
-        ("mysql-orchestrator", "replica_parallel_workers: 1", SlowDisk, LateCrash, "rto > 25s"),
+        (
+            "mysql-orchestrator",
+            "replica_parallel_workers: 1",
+            $"{SlowDisk}, DelayMasterPromotionIfSQLThreadNotUpToDate: true",
+            LateCrash,
+            "rto > 25s"
+        ),
         ("vitess", "replica_parallel_workers: 1", $"shards: 1, {SlowDisk}", LateCrash, "rto > 25s"),
         ("vitess", "durability-policy: semi_sync", "", Isolate, Stops + "11s..60s"),
         (

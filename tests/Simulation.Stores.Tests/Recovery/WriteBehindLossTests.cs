@@ -12,6 +12,7 @@ public sealed class WriteBehindLossTests
     [InlineData("{id: away, at: 24s, inject: crash, nodes: [a], restart-after: 1h}")]
     public void Writes_in_a_healthy_buffer_are_kept(string fault) => Cached(fault).Expect("lost_writes == 0");
 
+    /// <summary>The buffer holds 5 s of writes, and 1 s more if a flush has waited for the store's timeout.</summary>
     [Theory]
     [InlineData("optional: true, inject: crash, nodes: [idle]")]
     [InlineData("inject: crash, nodes: [a]")]

@@ -166,16 +166,17 @@ public sealed class ServerModelAgreementTests
         int seed
     )
     {
-        int startMilliseconds = 8_000 + (seed * 1_237 % 2_000);
+        // A Sentinel keeps a connection that is younger than 15 s, and the model has a running system.
+        int startMilliseconds = 18_000 + (seed * 1_237 % 2_000);
         RunResult run = Load(
             $$"""
             scenario: v1
             name: agreement
             seed: {{seed}}
-            duration: 60s
-            topology: {regions: {dc: {nodes: [n1, n2, n3]} } }
-            components: {db: { {{keys}}, runs-on: [n1, n2, n3]} }
-            workload: []
+                duration: 75s
+                topology: {regions: {dc: {nodes: [n1, n2, n3]} } }
+                components: {db: { {{keys}}, runs-on: [n1, n2, n3]} }
+                workload: []
             faults: [{id: f, at: {{startMilliseconds}}ms, {{fault}} }]
             """
         )

@@ -20,7 +20,7 @@ public sealed class MovedProjectTests : IDisposable
         string option
     )
     {
-        line = line.Replace("RUN", WithExtension, StringComparison.Ordinal);
+        line = line.Replace("RUN", await StoreRunWithExtensionAsync(), StringComparison.Ordinal);
         Copy(_project.Site.PathOf("lib"), _project.Site.PathOf("../outside/build"));
         Directory.Move(_project.Site.PathOf("lib"), _project.Site.PathOf("../outside/lib"));
 
@@ -34,11 +34,12 @@ public sealed class MovedProjectTests : IDisposable
     [SlowFact]
     public async Task The_stored_build_of_an_extension_is_chosen_among_files_with_its_name()
     {
+        string run = await StoreRunWithExtensionAsync();
         File.Move(_project.Site.PathOf("lib/Shop.dll"), _project.Site.PathOf("Shop.dll"));
         _project.Site.Write("lib/Shop.dll", "another build");
 
-        await _project.ExpectAsync(0, $"replay {WithExtension}");
-        await _project.ExpectAsync(65, $"replay {WithExtension} --no-extensions");
+        await _project.ExpectAsync(0, $"replay {run}");
+        await _project.ExpectAsync(65, $"replay {run} --no-extensions");
     }
 
     [SlowFact]
@@ -94,6 +95,25 @@ public sealed class MovedProjectTests : IDisposable
 
         Assert.Contains("log line", stored, StringComparison.Ordinal);
         Assert.Equal(simulated.Split("\nNodes\n")[0], stored);
+    }
+
+    private async Task<string> StoreRunWithExtensionAsync()
+    {
+        _project.Site.AddUserCode();
+        File.Move(_project.Site.PathOf("My.dll"), _project.Site.PathOf("lib/Shop.dll"), overwrite: true);
+        _project.Site.Write(
+            "extended.yaml",
+            """
+            scenario: v1
+            name: extended
+            duration: 2s
+            extensions: [lib/Shop.dll]
+            components: {api: {kind: service}}
+            workload: [{name: people, target: api, rate: 5/s}]
+            """
+        );
+        await _project.ExpectAsync(0, "run extended.yaml --store lean --events scenes");
+        return "results/extended/latest";
     }
 
     private void MoveInto(string target, params string[] folders) =>

@@ -171,7 +171,8 @@ public sealed class RandomArchitectureTests
         bool mayLose =
             architecture.Graph.IsLossy
             || run.Faults.Any(fault => DataLossFaults.Contains(fault.Kind))
-            || run.Writes.SelectMany(row => row.Explanations).Any(IsUnsyncedInClassicQueue);
+            || run.Writes.SelectMany(row => row.Explanations).Any(IsUnsyncedInClassicQueue)
+            || MayDeliverLate(architecture, run);
 
         // The audit ends at a pipeline's input, so it cannot count the results that a store loses.
         bool IsUnexplained(string? unknown) =>
@@ -188,6 +189,13 @@ public sealed class RandomArchitectureTests
         // Durable components keep every write through crashes and partitions, although they may repeat it.
         return mayLose ? null : FindUnmet(run.Expectations.Where(IsAboutLosses), mayBeUnknown: true);
     }
+
+    /// <summary>
+    /// TCP can deliver a gateway's abandoned write after a later one. The store cannot recognize it as a relay's retry.
+    /// </summary>
+    private static bool MayDeliverLate(RandomArchitecture architecture, RunResult run) =>
+        architecture.Faulty.Contains("sink: gateway", StringComparison.Ordinal)
+        && run.Faults.Any(fault => fault.Kind == "partition");
 
     /// <summary>RabbitMQ confirms a classic queue's messages before it syncs them.</summary>
     private static bool IsUnsyncedInClassicQueue(WriteExplanation loss) =>

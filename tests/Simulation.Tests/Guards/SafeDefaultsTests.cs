@@ -57,6 +57,7 @@ public sealed class SafeDefaultsTests : IDisposable
     [InlineData("check timestamp.jsonl --model linearizable", 65, "'timestamp', which simlab does not read")]
     [InlineData("check key.jsonl --model linearizable", 65, "but no 'key'")]
     [InlineData("check other-completion.edn --model strict-serializable", 65, "completes step 1 as")]
+    [InlineData("check other-text.jsonl --model linearizable", 65, "write \"b\"")]
     [InlineData("validate value.yaml", 65, "requires mode: fixed")]
     [InlineData("validate tabs.json", 0, "no problems")]
     [InlineData("validate @tabs.json", 66, "@tabs.json")]
@@ -105,6 +106,42 @@ public sealed class SafeDefaultsTests : IDisposable
             file => File.ReadAllText(file).Contains("made-up", StringComparison.Ordinal)
         );
     }
+
+    [Theory]
+    [InlineData("sweep thrown.yaml --seeds 2", Secret)]
+    [InlineData("run joined-flag.yaml", "letmein")]
+    public async Task A_secret_inside_another_text_is_not_stored(string command, string secret)
+    {
+        await _site.RunAsync([.. command.Split(' '), "--set", $"db_password={secret}"]);
+
+        string[] files = Directory.GetFiles(_site.PathOf("results"), "*", SearchOption.AllDirectories);
+        Assert.NotEmpty(files);
+        Assert.DoesNotContain(files, file =>
+            File.ReadAllText(file).Contains(secret, StringComparison.Ordinal)
+        );
+    }
+
+    [Theory]
+    [InlineData("[read-your-writes], severity: warn", "Done ")]
+    [InlineData("[eventual]", "Passed ")]
+    public void Only_a_required_check_is_called_passed(string models, string verdict) =>
+        Assert.Contains(
+            verdict,
+            InProcessCli
+                .Run(
+                    $$"""
+                    duration: 5s
+                    components: {db: {kind: kv-store, protocol: raft} }
+                    workload: [{name: users, target: db, rate: 20/s}]
+                    check: [{history: users, models: {{models}} }]
+                    """,
+                    "run",
+                    "-",
+                    "--no-report"
+                )
+                .Output,
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData(Secret)]

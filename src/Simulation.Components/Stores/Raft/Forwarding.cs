@@ -8,6 +8,9 @@ namespace Simulation.Components.Stores.Raft;
 /// <summary>A client request that a follower forwards to the leader.</summary>
 internal sealed record Forwarded(KvRequest Request) : ISized, IForwardedRequest, ITryRequest
 {
+    /// <summary>Whether the follower has done none of the work.</summary>
+    public bool IsRelayed { get; init; }
+
     int ITryRequest.TryId => Request.TryId;
 
     bool ITryRequest.ReplacesEarlierTries => Request.ReplacesEarlierTries;

@@ -8,8 +8,12 @@ internal partial class RaftReplica : IExecutesOperations
 {
     private Forwarding? _forwarding;
 
+    private bool OnlyRelays => Options.Rules is { OnlyRelays: true };
+
     bool IExecutesOperations.Redirects(KvRequest request) =>
-        !Core.IsLeader && _forwarding is null && Reads.NeedsLeader(request, _stalenessGuard is not null);
+        !Core.IsLeader
+        && (_forwarding is null || OnlyRelays)
+        && Reads.NeedsLeader(request, _stalenessGuard is not null);
 
     bool IExecutesOperations.Forwards(KvRequest request) =>
         !Core.IsLeader && _forwarding is not null && Reads.NeedsLeader(request, _stalenessGuard is not null);
@@ -37,11 +41,7 @@ internal partial class RaftReplica : IExecutesOperations
         {
             forwarding.ExpectReply(client, request);
             Reads.Replay?.OnForwarded(request);
-            Send(leader, new Forwarded(request));
-        }
-        else if (Options.Rules is { WaitsForLeader: false })
-        {
-            Redirect(client, request);
+            Send(leader, new Forwarded(request) { IsRelayed = OnlyRelays });
         }
         else
         {

@@ -201,7 +201,7 @@ internal partial class RaftReplica(
             _stalenessGuard.Explain(Address);
             Reads.Answer(client, request);
         }
-        else if (!Core.IsLeader && _forwarding is not null)
+        else if (!Core.IsLeader && _forwarding is not null && (Leader is not null || !OnlyRelays))
         {
             Forward(_forwarding, client, request);
         }

@@ -9,6 +9,8 @@ internal sealed record RaftRules(DiskDependence Disk)
     /// <summary>The connections between members, or null if they resume as soon as a cut ends.</summary>
     public PeerLink? Link { get; init; }
 
-    /// <summary>Whether a follower that forwards also keeps requests while it knows no leader.</summary>
-    public bool WaitsForLeader { get; init; } = true;
+    /// <summary>
+    /// Whether a follower that forwards a request neither does part of its work nor waits for a leader.
+    /// </summary>
+    public bool OnlyRelays { get; init; }
 }

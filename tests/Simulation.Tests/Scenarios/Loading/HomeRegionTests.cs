@@ -11,8 +11,9 @@ public sealed class HomeRegionTests
     /// <summary>Makes the regions differ, because a fingerprint does not depend on their names.</summary>
     private const string SlowEurope = "links: [{within: [West Europe], latency: 3ms}]";
 
+    /// <summary>The products with one group. A home also moves the leaders of further shards.</summary>
     public static TheoryData<string> Products =>
-        [.. LabCatalog.Kinds.Models.Select(one => one.Name).Distinct()];
+        [.. LabCatalog.Kinds.Models.Select(one => one.Name).Except(["citus", "redis-cluster", "vitess"])];
 
     [SlowTheory]
     [MemberData(nameof(Products))]
