@@ -43,6 +43,9 @@ internal readonly record struct Explained(
     IReadOnlyList<string>? WrongData = null
 )
 {
+    /// <summary>The alert whose delay it explains, or null.</summary>
+    public string? Alert { get; init; }
+
     /// <summary>Writes that took effect more than once.</summary>
     public static readonly Explained Duplicates = new(WrongData: ["duplicated", "twice"]);
 

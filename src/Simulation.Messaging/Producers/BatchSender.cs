@@ -460,7 +460,9 @@ internal sealed class BatchSender
         SimTime next = SimTime.MaxValue;
         foreach (BrokerLink link in _links)
         {
-            next = Earlier(next, link.Due);
+            // A dial can end at any time, and its requests time out from then on.
+            bool isWaiting = link is { IsDialing: true, InFlight.Count: > 0 };
+            next = Earlier(Earlier(next, link.Due), isWaiting ? Monotonic + _options.AttemptTimeout : next);
         }
 
         if (next != SimTime.MaxValue)

@@ -308,7 +308,11 @@ internal sealed class MonitoringServer(
         {
             AlertingOptions rule = options.Alerts.First(one => one.Name == alert.Name);
             MechanismLog
-                .Record(Address, $"alert-{alert.Name}", Symptoms.Metrics)
+                .Record(
+                    Address,
+                    $"alert-{alert.Name}",
+                    new Explained(Symptoms.Metrics) { Alert = alert.Name }
+                )
                 ?.Text =
                     $"alert '{alert.Name}' fired"
                     + (rule.Expr is { Length: < ShownQueryMax } query ? $" on {query}" : "")

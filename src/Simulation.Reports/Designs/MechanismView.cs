@@ -284,9 +284,9 @@ internal static class MechanismView
     private static bool Concerns(HeadlineOutcome? metric, MechanismOutcome mechanism) =>
         metric is { Text: not null } or { Value: not (null or 0) }
         && (
-            mechanism.Alert is { } alert
-                ? metric.Alert == alert
-                : mechanism.Component == metric.Component || mechanism.Component == metric.Parent
+            (mechanism.Alert is { } alert && metric.Alert == alert)
+            || mechanism.Component == metric.Component
+            || mechanism.Component == metric.Parent
         );
 
     /// <summary>Joins the episodes of each kind and component, and keeps the largest example.</summary>

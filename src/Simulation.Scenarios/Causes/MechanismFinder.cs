@@ -45,6 +45,7 @@ internal static class MechanismFinder
                 Example = episode.Example,
                 Delay = episode.Delay,
                 Clause = episode.Text,
+                Alert = episode.Explained.Alert,
                 Explains = (Symptom)episode.Explained.Symptoms,
                 Error = episode.Explained.Error is { } error ? FailureReason.Of(error) : null,
                 WrongData = episode.Explained.WrongData ?? [],

@@ -45,7 +45,7 @@ internal sealed record LoadCallee(string Name, Bottleneck Bottleneck, string Opt
         ),
         Shard("proxied-kv", "routing: proxy"),
         Shard("direct-kv", "routing: client"),
-        Shard("patroni-kv", "failover: patroni"),
+        Shard("patroni-kv", "product: patroni, isolation: off"),
         Shard("sql", "isolation: serializable"),
         Shard("sql-patroni", "isolation: read-committed, failover: patroni"),
         Table("btree-kv", "routing: proxy"),

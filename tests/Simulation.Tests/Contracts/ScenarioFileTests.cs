@@ -38,7 +38,7 @@ public sealed class ScenarioFileTests
     [SlowTheory]
     [InlineData("raft", "linearizable")]
     [InlineData("quorum", "linearizable")]
-    [InlineData("primary-backup", "monotonic-reads + read-your-writes")]
+    [InlineData("primary-backup", "pram")]
     [InlineData("multi-leader", "pram")]
     public void Consistency_under_partition_passes_for_every_design(string protocol, string observed)
     {

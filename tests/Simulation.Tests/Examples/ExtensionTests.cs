@@ -1,5 +1,3 @@
-using System.Reflection;
-using System.Reflection.Emit;
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Serving;
@@ -311,54 +309,23 @@ public sealed class ExtensionTests : IDisposable
     /// <summary>Writes an assembly whose only kind throws, either on deployment or on discovery.</summary>
     private void WriteThrowing(string name, bool isOnlyDeployed)
     {
-        PersistedAssemblyBuilder assembly = new(
-            new AssemblyName(Path.GetFileName(name)),
-            typeof(object).Assembly
+        const string Throw = """throw new System.InvalidOperationException("no ink")""";
+        string source = $$"""
+            using Simulation.Components;
+
+            public sealed record BrokenOptions;
+
+            public sealed class Broken : ComponentDefinition<BrokenOptions>
+            {
+                public static ComponentKind Kind => {{(isOnlyDeployed ? "new Broken()" : Throw)}};
+                public override string Name => "broken";
+                public override string Summary => "Breaks.";
+                public override Component Deploy(ComponentDeployment deployment, BrokenOptions options) => {{Throw}};
+            }
+            """;
+        File.WriteAllBytes(
+            Path.Combine(_folder, name + ".dll"),
+            Guards.Site.Compile(Path.GetFileName(name), source)
         );
-        TypeBuilder type = assembly
-            .DefineDynamicModule(name)
-            .DefineType("Broken", TypeAttributes.Public | TypeAttributes.Class);
-        Type[] asked = [typeof(ComponentDeployment), typeof(object)];
-        const MethodAttributes Open = MethodAttributes.Public | MethodAttributes.Static;
-        MethodBuilder deploy = type.DefineMethod("Deploy", Open, typeof(Component), asked);
-        ILGenerator code = deploy.GetILGenerator();
-        code.Emit(OpCodes.Ldstr, "no ink");
-        code.Emit(OpCodes.Newobj, typeof(InvalidOperationException).GetConstructor([typeof(string)])!);
-        code.Emit(OpCodes.Throw);
-
-        MethodBuilder get = type.DefineMethod("get_Kind", Open, typeof(ComponentKind), []);
-        code = get.GetILGenerator();
-        if (isOnlyDeployed)
-        {
-            code.Emit(OpCodes.Ldstr, "broken");
-            code.Emit(OpCodes.Ldstr, "Breaks.");
-            code.Emit(OpCodes.Ldtoken, typeof(object));
-            code.Emit(OpCodes.Call, typeof(Type).GetMethod(nameof(Type.GetTypeFromHandle))!);
-            code.Emit(OpCodes.Ldnull);
-            code.Emit(OpCodes.Ldftn, deploy);
-            code.Emit(
-                OpCodes.Newobj,
-                typeof(Func<ComponentDeployment, object, Component>).GetConstructors().Single()
-            );
-            code.Emit(OpCodes.Ldc_I4_0);
-            code.Emit(OpCodes.Newarr, typeof(string));
-            code.Emit(
-                OpCodes.Newobj,
-                typeof(ComponentKind).GetConstructors().Single(one => one.GetParameters().Length == 5)
-            );
-        }
-        else
-        {
-            code.Emit(OpCodes.Ldnull);
-            code.Emit(OpCodes.Ldnull);
-            code.Emit(OpCodes.Call, deploy);
-            code.Emit(OpCodes.Pop);
-            code.Emit(OpCodes.Ldnull);
-        }
-
-        code.Emit(OpCodes.Ret);
-        type.DefineProperty("Kind", PropertyAttributes.None, typeof(ComponentKind), []).SetGetMethod(get);
-        type.CreateType();
-        assembly.Save(Path.Combine(_folder, name + ".dll"));
     }
 }

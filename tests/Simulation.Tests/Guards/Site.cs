@@ -9,7 +9,9 @@ namespace Simulation.Tests.Guards;
 /// <summary>A temporary folder in which simlab processes are started, with a second folder beside it.</summary>
 internal sealed class Site : IDisposable
 {
-    private static readonly Lazy<byte[]> UserCode = new(Compile);
+    private static readonly Lazy<byte[]> UserCode = new(() =>
+        Compile("My", File.ReadAllText(Repository.PathOf("tests", "data", "user-code", "Misbehaving.cs")))
+    );
 
     private readonly DirectoryInfo _home = Directory.CreateTempSubdirectory("simlab-guards-");
     private readonly List<Process> _processes = [];
@@ -132,7 +134,7 @@ internal sealed class Site : IDisposable
     }
 
     /// <summary>Compiles against exactly the projects that extending.md lists for users to pack.</summary>
-    private static byte[] Compile()
+    public static byte[] Compile(string name, string source)
     {
         string guide = File.ReadAllText(Repository.PathOf("src", "docs", "extending.md"));
         IEnumerable<string> references = Regex
@@ -145,11 +147,10 @@ internal sealed class Site : IDisposable
             .Concat(
                 Directory.GetFiles(Path.GetDirectoryName(typeof(object).Assembly.Location)!, "System*.dll")
             );
-        string source = File.ReadAllText(Repository.PathOf("tests", "data", "user-code", "Misbehaving.cs"));
         using MemoryStream image = new();
         var emitted = CSharpCompilation
             .Create(
-                "My",
+                name,
                 [CSharpSyntaxTree.ParseText(source)],
                 references.Select(path => MetadataReference.CreateFromFile(path)),
                 new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary)

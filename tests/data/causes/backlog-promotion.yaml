@@ -2,7 +2,12 @@
 scenario: v1
 name: backlog-promotion
 duration: 45s
-components: {db: {product: mysql-orchestrator, replica_parallel_workers: 1, disk: {fsync: 10ms}}}
+components:
+  db:
+    product: mysql-orchestrator
+    replica_parallel_workers: 1
+    DelayMasterPromotionIfSQLThreadNotUpToDate: true
+    disk: {fsync: 10ms}
 workload: [{name: users, target: db, rate: 80/s, mix: {write: 100%}, keys: {count: 1000}}]
 faults: [{id: down, at: 12s, inject: crash, roles: [primary]}]
 expect: [{that: availability > 99%, during: 26s..30s}]

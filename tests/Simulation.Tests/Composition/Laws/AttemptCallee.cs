@@ -84,7 +84,7 @@ internal sealed record AttemptCallee(string Name, string Options)
         new("cassandra", "product: cassandra"),
         Database("proxied-kv", "shards: 2, routing: proxy"),
         Database("direct-kv", "shards: 2, routing: client"),
-        Database("patroni-kv", "failover: patroni"),
+        Database("patroni-kv", "product: patroni, isolation: off"),
         Database("sql", "isolation: serializable") with
         {
             IsTransactional = true,
