@@ -6,7 +6,6 @@ using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Results.Problems;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Search;
 
 namespace Simulation.Experiments.Sweeps;
