@@ -1,7 +1,6 @@
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Serving;
-using Simulation.Components;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Sweeps;
 using Simulation.Testing;
