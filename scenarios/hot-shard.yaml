@@ -76,6 +76,7 @@ expect:
     during: 20s..30s
     when: {split: automatic}
   - that: products-db.ranges-split >= 1
+    during: 0s..60s
     when: {split: automatic}
   - that: products-db.misrouted == 0
   - that: lost_writes == 0

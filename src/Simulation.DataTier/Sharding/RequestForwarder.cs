@@ -39,12 +39,14 @@ internal sealed class RequestForwarder
     /// <summary>The callers for reads that any replica may serve, by the client's turn among the replicas.</summary>
     private readonly ShardCallers?[] _readCallers;
     private readonly Func<int, ShardCallers> _createReadCallers;
+    private readonly Func<int, IEnumerable<ProcessRef>> _serversOf;
     private readonly SimDuration _timeout;
 
     public RequestForwarder(IProcessContext context, ShardedStore store, MapView view)
     {
         _context = context;
         _timeout = store.Plan.QueryTimeout;
+        _serversOf = shard => store.ServersOf(view.Map!, shard);
         string region = context.Address.Node.Place.Region;
         _callers = CreateCallers(context.Address.Index, _ => true);
         _readCallers = new ShardCallers?[TurnsOf(store.Plan.ReplicationFactor)];
@@ -110,7 +112,7 @@ internal sealed class RequestForwarder
         _inFlight.GetValueOrDefault(reply.Operation).Caller?.TryHandle(source, reply);
 
     /// <summary>Reroutes a request whose target shard does not own the key.</summary>
-    public void Reroute(ShardingMessage.Moved moved)
+    public void Reroute(ProcessRef source, ShardingMessage.Moved moved)
     {
         if (
             !_inFlight.Remove(moved.Operation, out ForwardedRequest forwarded)
@@ -119,6 +121,15 @@ internal sealed class RequestForwarder
         )
         {
             return;
+        }
+
+        // A server with a newer map may have named the leader of the key's new shard as that of its old one.
+        if (
+            !_serversOf(moved.Shard).Contains(source)
+            && CallersFor(request, forwarded.Client).GetCaller(moved.Shard) == forwarded.Caller
+        )
+        {
+            ResetRoutes();
         }
 
         if (forwarded.Hops < MaxHops)

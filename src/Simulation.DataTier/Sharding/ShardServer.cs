@@ -100,7 +100,7 @@ internal sealed class ShardServer(ShardedStore store) : ComposedProcess
                 _dispatcher.Reply(reply);
                 break;
             case ShardingMessage.Moved moved:
-                _forwarder.Reroute(moved);
+                _forwarder.Reroute(source, moved);
                 break;
             case ShardingMessage.AskLoad ask:
                 Send(source, _load.CreateReport(ask.Round));
