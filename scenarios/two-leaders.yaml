@@ -6,7 +6,8 @@ description: >
   Two operator replicas share a lease. At 58 s the leader is partitioned while it waits for the backup of a database
   that is being deleted. With an accurate clock, it steps down before the other replica takes over. With a clock
   that is 90% slow, both act as leader. The new leader deletes the database and creates another with the same name,
-  and then the old leader's delayed request deletes one of the new volumes. With fencing, each round of writes
+  and then the old leader's delayed request deletes one of the new volumes. That can happen with an accurate clock
+  too, because TCP resends a request that was sent before the step-down. With fencing, each round of writes
   starts with a conditional update of the object, so the old leader is rejected. Source: Kubernetes client-go,
   "leaderelection", which does not guarantee a single active leader.
 tags: [cluster, kubernetes, operator, clocks, leases]
@@ -66,8 +67,6 @@ expect:
     when: {drift: -900000}
   - that: databases.volumes-lost == 1
     when: {drift: -900000, fencing: "false"}
-  - that: databases.volumes-lost == 0
-    when: {drift: -100}
   - that: databases.volumes-lost == 0
     when: {fencing: "true"}
   - that: max(databases.astray) == 0
