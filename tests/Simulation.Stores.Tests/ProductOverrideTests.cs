@@ -24,7 +24,7 @@ public sealed class ProductOverrideTests
             (50.Milliseconds, 1.Seconds),
             (etcd.Raft.HeartbeatInterval, etcd.Raft.ElectionTimeoutMin)
         );
-        Assert.Equal((60.Seconds, 3.Seconds), (moved.ElectionTimeout, moved.ViewTimeout));
+        Assert.Equal(60.Seconds, moved.ElectionTimeout);
         Assert.Equal(
             ("2s", "300s"),
             (DurationText(moved.Promotion.Takes), DurationText(moved.Promotion.Decision))

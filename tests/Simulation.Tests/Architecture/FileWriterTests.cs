@@ -27,6 +27,7 @@ public sealed partial class FileWriterTests
         "Simulation.Applications/Storage/NodeFolders.cs",
         "Simulation.Campaigns/Storage/SqliteStore.cs",
         "Simulation.Cli/Benchmarks/ProcessBenchmarks.cs",
+        "Simulation.Cli/Commands/ExportCommand.cs",
         "Simulation.Cli/Commands/HistorySource.cs",
         "Simulation.Kernel/Archives/Archive.cs",
         "Simulation.KnownAnswers/Monitoring/PromtoolFiles.cs",

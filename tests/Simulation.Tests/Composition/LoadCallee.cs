@@ -24,7 +24,9 @@ internal sealed record LoadCallee(string Name, Bottleneck Bottleneck, string Opt
     public string? ResponseTime { get; init; }
 
     /// <summary>Whether the callee is a database with transactions.</summary>
-    public bool IsTransactional => Options.Contains("isolation", StringComparison.Ordinal);
+    public bool IsTransactional =>
+        Options.Contains("isolation", StringComparison.Ordinal)
+        && !Options.Contains("isolation: off", StringComparison.Ordinal);
 
     /// <summary>Whether the callee's clients use the key-value protocol.</summary>
     public bool IsKeyValue => !IsTransactional && Accepts == PartOperations.All && Name != "event-store";
