@@ -4,8 +4,9 @@ name: throughput-limit
 title: "Linearizable and eventual consistency under rising load: which saturates first, and where?"
 description: >
   Three replicas have one core each. A read costs 4 ms of CPU, and a write 8 ms. The linearizable store serves every
-  request on its leader, which saturates at 1 / (90% x 4 ms + 10% x 8 ms) = 227 requests/s at most. The eventual store
-  spreads the reads over all three replicas, and carries the peak of 350 requests/s.
+  request on its leader, which saturates at 1 / (90% x 4 ms + 10% x 8 ms) = 227 requests/s at most. Beyond that, its
+  queue grows until every reply comes after the timeout. The eventual store spreads the reads over all three replicas,
+  and carries the peak of 350 requests/s.
 tags: [throughput, capacity, consistency, overload]
 
 duration: 60s
@@ -42,7 +43,7 @@ workload:
 expect:
   - that: availability >= 99%
     during: 2s..10s
-  - that: availability < 70%                 # at most 227 of 350 requests/s
+  - that: availability < 5%                  # 600 requests are queued at 30 s, which take 2.6 s
     during: 30s..35s
     when: {level: linearizable}
   - that: availability >= 99%
@@ -55,4 +56,4 @@ report:
     served at the peak: availability during 30s..35s
     throughput at the peak: throughput during 30s..35s
     p50 at 100/s: p50(latency) during 2s..10s
-    p50 at the peak: p50(latency) during 30s..35s
+    p50 at 200/s: p50(latency) during 17s..19s
