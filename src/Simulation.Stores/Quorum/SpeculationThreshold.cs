@@ -26,7 +26,8 @@ internal sealed class SpeculationThreshold
             _latencies.Dequeue();
         }
 
-        if (now >= _updateAt)
+        // The first reads say little about the tail, so their estimate is renewed whenever their number has doubled.
+        if (now >= _updateAt || int.IsPow2(_latencies.Count))
         {
             _updateAt = now + UpdateInterval;
             Value = _latencies.Order().ElementAt(_latencies.Count * 99 / 100) + Margin;
