@@ -1,4 +1,3 @@
-using Simulation.Kernel;
 using Simulation.Kernel.Time;
 using Simulation.Real.Loads;
 using Simulation.Results.Running;
@@ -73,7 +72,7 @@ internal static class Honesty
 
         return result with
         {
-            Warnings = [.. RunWarning.All("real-run", notes)],
+            Notes = notes,
             Metrics =
             [
                 .. result.Metrics,

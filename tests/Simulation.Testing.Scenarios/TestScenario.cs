@@ -21,9 +21,6 @@ public static class TestScenario
                 Kinds = LabCatalog.Kinds,
                 ReadFile = _ => null,
                 Sets = sets,
-
-                // One template serves many modes, each of which leaves some of its keys idle.
-                IsDerived = true,
             }
         );
         return loaded.Cells.Count > 0
@@ -43,16 +40,7 @@ public static class TestScenario
     public static string[] Problems(string text) =>
         [
             .. ScenarioLoader
-                .Load(
-                    "test.yaml",
-                    text,
-                    new LoadOptions
-                    {
-                        Kinds = LabCatalog.Kinds,
-                        ReadFile = _ => null,
-                        IsDerived = true,
-                    }
-                )
+                .Load("test.yaml", text, new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null })
                 .Problems.Where(problem => problem.Severity == ProblemSeverity.Error)
                 .Select(problem => problem.Message),
         ];

@@ -38,12 +38,7 @@ internal static class ScenarioTemplate
     public static void Write(Shell shell, ILaboratory laboratory, string name, string path)
     {
         string Beside(string file) => Path.Combine(Path.GetDirectoryName(path) ?? "", file);
-
-        // Without a seed, the copy is judged under several.
-        string text = string.Join(
-            '\n',
-            ReadTemplate(name).Split('\n').Where(line => !line.StartsWith("seed:", StringComparison.Ordinal))
-        );
+        string text = ReadTemplate(name);
         List<(string Path, string Text)> others = [];
         foreach (string script in ScriptFiles.NamedIn(text))
         {

@@ -28,13 +28,14 @@ internal sealed class Grader(Shell shell, ILaboratory laboratory, BatchRunner ru
     public ExitCode Grade(Answer answer)
     {
         Exercise exercise = answer.Exercise;
-        ScenarioSource source = new()
-        {
-            Path = answer.Path,
-            Text = answer.Text,
-            ExtensionsRefused = null,
-        };
-        LoadedScenario scenario = SeedSeries.WithFurtherSeeds(laboratory, source, laboratory.Load(source));
+        LoadedScenario scenario = laboratory.Load(
+            new()
+            {
+                Path = answer.Path,
+                Text = answer.Text,
+                ExtensionsRefused = null,
+            }
+        );
 
         // A misspelled key also breaks a rule, but the loader knows which key was meant.
         bool hasTypo = scenario.Found.Any(one =>
@@ -83,7 +84,7 @@ internal sealed class Grader(Shell shell, ILaboratory laboratory, BatchRunner ru
         }
 
         ExitCode exit = shell.IsInterrupted ? ExitCode.Interrupted : completed.Exit;
-        IReadOnlyList<RunResult> runs = completed.Report?.JudgedRuns ?? [];
+        IReadOnlyList<RunResult> runs = completed.Report?.Runs ?? [];
         IEnumerable<string> goals = runs.SelectMany(run => run.Expectations)
             .GroupBy(ExpectationKey.Of)
             .SelectMany(goal => Describe([.. goal], completed.Planned));

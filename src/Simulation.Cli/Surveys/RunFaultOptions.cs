@@ -6,7 +6,6 @@ using Simulation.Experiments.Lab;
 using Simulation.Experiments.Layouts;
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
-using Simulation.Kernel;
 using Simulation.Kernel.Time;
 using Simulation.Language.Format;
 using Simulation.Language.Yaml;
@@ -203,7 +202,7 @@ internal sealed class RunFaultOptions
                 ),
             ],
             UnmetPreconditions = [.. run.UnmetPreconditions, .. keepsNone ? unknown : []],
-            Warnings = [.. run.Warnings, .. RunWarning.All("dropped-expectation", keepsNone ? [] : notes)],
+            Notes = [.. run.Notes, .. keepsNone ? [] : notes],
         };
     }
 

@@ -95,7 +95,8 @@ internal enum FeatureSupport
 
 /// <summary>A feature of one product. The default is a feature that works like the generic one.</summary>
 /// <param name="Note">A few words on how the product's feature differs, or null.</param>
-internal readonly record struct Feature(FeatureSupport Support, string? Note = null)
+/// <param name="IsTolerated">Whether released versions accept the missing feature, so that it only warns.</param>
+internal readonly record struct Feature(FeatureSupport Support, string? Note = null, bool IsTolerated = false)
 {
     public bool IsPresent => Support == FeatureSupport.Present;
 

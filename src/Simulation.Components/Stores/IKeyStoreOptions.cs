@@ -1,6 +1,5 @@
 using Simulation.Components.Products;
 using Simulation.Kernel.Quantities;
-using Simulation.Kernel.Randomness;
 
 namespace Simulation.Components.Stores;
 
@@ -21,9 +20,6 @@ internal interface IKeyStoreOptions
 
     /// <summary>The maximum rate at which a shard's replica starts requests, or null for no limit.</summary>
     Rate? Capacity => null;
-
-    /// <summary>The time that a request takes, or null if that is not set.</summary>
-    Distribution? ServiceTime => null;
 
     /// <summary>Which replicas can serve a script's scan.</summary>
     ScanSupport Scans { get; }

@@ -20,9 +20,7 @@ internal sealed class CacheResharder(World world, CacheLayout layout, NodePool p
     {
         RunNotes
             .Of(World)
-            .State(
-                "cache-list",
-                $"all callers of {ComponentName} switch to its new nodes at once",
+            .Add(
                 $"All applications of '{ComponentName}' switch to a new list of cache nodes at once. A key's "
                     + "former node keeps its entry, gets no more invalidations for it, and still flushes its writes."
             );

@@ -52,7 +52,6 @@ internal sealed class DerivedRuns(BatchRunner runner, ILaboratory laboratory, Sc
             Seed = null,
             Sets = [],
             ParamsPath = null,
-            IsDerived = true,
             IsSwarm = false,
             Mutations = [],
         };

@@ -18,9 +18,7 @@ internal static class RepeatCommand
         string[] overrides = [.. source.Sets, .. cell.Select(value => $"{value.Key}={value.Value}")];
         IReadOnlyList<PlannedRun> pinned = laboratory.Load(source with { Sets = overrides }).Runs;
 
-        bool hasSeed =
-            source.Seed is not null
-            || pinned.Any(run => run.Seed != seed || run.Scenario is { HasWrittenSeed: false });
+        bool hasSeed = source.Seed is not null || pinned.Any(run => run.Seed != seed);
         return ArgumentsOf(
             source with
             {

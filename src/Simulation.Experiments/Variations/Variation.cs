@@ -35,10 +35,7 @@ internal sealed class Variation(ILaboratory laboratory, ScenarioSource source, B
             chosen.Seeds.Count + DesignRuns.NewSeedCount + Math.Min(controls.Count, RunsMax);
         try
         {
-            IEnumerable<ulong> further = chosen.Cell.HasWrittenSeed
-                ? []
-                : Enumerable.Sequence(chosen.Cell.Seed + 1, chosen.Cell.Seed + DesignRuns.NewSeedCount, 1UL);
-            DesignRuns runs = new(laboratory, chosen.Source, runner, chosen.Seeds, further);
+            DesignRuns runs = new(laboratory, chosen.Source, runner, chosen.Seeds);
             RunSummary written = runs.Written[0];
             design = design with
             {
@@ -54,11 +51,7 @@ internal sealed class Variation(ILaboratory laboratory, ScenarioSource source, B
             Candidate[] layouts = written.Exit == ExitCode.Held ? [] : LayoutMoves.Of(chosen.Cell);
             runner.ExpectedCount +=
                 written.Exit == ExitCode.Held ? 0 : ExpectedSearchRuns(controls, layouts.Length);
-            if (chosen.Cell.HasWrittenSeed)
-            {
-                runs.AddNewSeeds();
-            }
-
+            runs.AddNewSeeds();
             design = design with
             {
                 DissentingSeeds =

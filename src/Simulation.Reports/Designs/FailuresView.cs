@@ -6,7 +6,8 @@ namespace Simulation.Reports.Designs;
 internal static class FailuresView
 {
     /// <summary>Describes the table, in lower case.</summary>
-    public const string Caption = "by component and reason";
+    public static string CaptionOf(Report report) =>
+        "by component and reason" + (report.Designs.Any(design => design.Runs.Count > 1) ? ", per run" : "");
 
     /// <summary>Returns the table with the most common reason first, or null if no request failed.</summary>
     /// <param name="rowsMax">The maximum number of rows. The last one sums up the remaining reasons.</param>
@@ -41,7 +42,7 @@ internal static class FailuresView
                 [
                     .. rows.Select(row => new MetricRow(
                         row.Label,
-                        [.. row.Counts.Select(count => new Cell(Figures.Count(count)))]
+                        [.. row.Counts.Zip(report.Designs, (count, design) => new Cell(design.PerRun(count)))]
                     )),
                 ]
             );

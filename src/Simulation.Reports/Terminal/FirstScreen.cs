@@ -29,9 +29,19 @@ internal static class FirstScreen
     private static Section? Results(Report report) =>
         ResultsView.Of(report, isBrief: true) is not { } view
             ? null
-            : new Section("Results", [view.Grid.ToTable("metric"), new Paragraph(view.EqualValues)])
+            : new Section(
+                "Results",
+                [
+                    view.Grid.ToTable("metric"),
+                    new Paragraph(view.EqualValues),
+                    new Paragraph(HeadlineRow.LegendOf(view.Shown), Tone.Quiet),
+                ]
+            )
             {
-                Subtitle = view.Caption,
+                Subtitle =
+                    report.Seeds.Count > 1
+                        ? $"over {report.Seeds.Count} seeds; counts are means per run"
+                        : "",
             };
 
     private static IReadOnlyList<Line> Why(Report report)
@@ -44,7 +54,10 @@ internal static class FirstScreen
 
         Page page = new();
         page.Gap();
-        page.Add(new Span("Why", Tone.Heading));
+        page.Add(
+            new Span("Why", Tone.Heading),
+            new Span(report.Seeds.Count > 1 ? "   times and numbers are those of one seed" : "", Tone.Quiet)
+        );
         string[] labels = [.. reasons.Take(ReasonsMax).Select(one => LabelOf(report, one.Designs))];
         int longest = labels.Max(label => label.Length);
         foreach ((string label, DesignReason reason) in labels.Zip(reasons))

@@ -58,7 +58,6 @@ internal static class Assumptions
                     NeedsFault = one.Component is not null,
                     Component = one.Component,
                     Count = one.Count,
-                    Phrase = one.Phrase,
                 }
             ),
         ];

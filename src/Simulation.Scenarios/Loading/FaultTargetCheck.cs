@@ -135,7 +135,8 @@ internal sealed class FaultTargetCheck(
             );
         }
 
-        if (Fits(kind, target))
+        bool isTolerated = IsTolerated(kind, target);
+        if (Fits(kind, target) || (isTolerated && !IsRequired(fault)))
         {
             return;
         }
@@ -145,7 +146,7 @@ internal sealed class FaultTargetCheck(
             new Problem(
                 name.Span,
                 ProblemCode.DoesNotFit,
-                ProblemSeverity.Error,
+                isTolerated ? ProblemSeverity.Warning : ProblemSeverity.Error,
                 DescribeMismatch(kind, target),
                 RefusalOf(kind, target) is { } refusal ? refusal.Remedy
                     : fitting.Length > 0 ? "use " + string.Join(" or ", fitting)
@@ -155,6 +156,12 @@ internal sealed class FaultTargetCheck(
             )
         );
     }
+
+    /// <summary>Returns whether released versions accept the target, so that a mismatch is only a warning.</summary>
+    private bool IsTolerated(FaultKind kind, PlannedComponent target) =>
+        kind.ToleratedProtocol is { } protocol
+            ? (WrittenAt(target, target.Kind.ProtocolKey) as YamlScalar)?.Text == protocol
+            : target.Kind.Name == kind.ComponentKind && !HasFixedMembers(kind, target);
 
     private bool IsCaptured(PlannedComponent target) =>
         components.Any(one =>

@@ -380,7 +380,7 @@ internal sealed class WorkloadBinder(
             && context.Kinds.FindWorkload(options.Kind)?.Language == ClientLanguage.Messages
         )
         {
-            _problems.Error(
+            _problems.Warning(
                 ProblemCode.DoesNotFit,
                 entry.Key.Span,
                 $"a workload of kind '{options.Kind}' does not support 'timeout'",

@@ -277,10 +277,7 @@ internal static class ModelChecker
                 "",
                 undecided.Reason,
                 []
-            )
-            {
-                LacksEvidence = undecided.LacksEvidence,
-            },
+            ),
             Verdict.Violated violated => new ModelOutcome(
                 workload,
                 model,

@@ -1,6 +1,5 @@
 using Simulation.Checkers;
 using Simulation.Components.Workloads;
-using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -45,8 +44,7 @@ internal sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         }
 
         RunEvidence evidence = new(facts, result.Workloads, result.Slos);
-        KnownGaps findings = new(cell, facts);
-        IReadOnlyList<MetricDoubt> gaps = findings.Doubts;
+        MetricDoubt[] gaps = result.IsRepeatable ? [.. KnownGaps.DoubtsIn(cell, facts)] : [];
         result = result with
         {
             HasSwarm = cell.Options.Swarm is not null,
@@ -60,20 +58,27 @@ internal sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
                 .. ScriptMeasurement.DoubtsIn(facts.Script),
                 .. gaps,
             ],
-            Assumptions = [.. result.Assumptions, .. findings.Assumptions],
             Ignored = cell.Ignored,
         };
         result = RunVerdicts.Decide(cell, evidence, result);
-        result = result.With([
-            .. gaps.Select(gap => gap.Warning),
-            .. findings.Warnings,
-            .. RunWarning.All("closed-loop", ClosedLoopWaits.NotesOn(cell, result)),
-            .. RunWarning.All("early-throughput", EarlyThroughput.NotesOn(result)),
-        ]);
+        result = result with
+        {
+            Notes =
+            [
+                .. result.Notes,
+                .. gaps.Where(gap => !gap.IsQuiet)
+                    .Select(gap => gap.GapNote)
+                    .Distinct(StringComparer.Ordinal),
+                .. ClosedLoopWaits.NotesOn(cell, result),
+                .. EarlyThroughput.NotesOn(result),
+                .. NearOverloads.NotesOn(cell, evidence, result),
+            ],
+        };
         result = UnlimitedHardware.AddTo(result, cell);
         result = EvidenceRule.WithholdPasses(
-            result.With(RunWarning.All("stalled-fault", FaultPreconditions.StallsIn(cell, result))) with
+            result with
             {
+                Notes = [.. result.Notes, .. FaultPreconditions.StallsIn(cell, result)],
                 UnmetPreconditions =
                 [
                     .. FaultPreconditions.UnmetIn(cell, result),
@@ -196,11 +201,7 @@ internal sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             Expectations = IsCut ? [] : ExpectationChecker.Check(cell, facts, models, workloads, slos),
             RequestedMetrics = IsCut ? [] : ExpectationChecker.MeasureRequested(cell, facts, workloads, slos),
             Recoveries = RecoveriesOf(new RecoveryMeasurer(facts, workloads)),
-            Warnings =
-            [
-                .. WarningsOf(facts),
-                .. RunWarning.All("cas-mismatches", CasMismatches.NotesOn(models)),
-            ],
+            Notes = [.. NotesOn(facts), .. CasMismatches.NotesOn(models)],
             Assumptions = Assumptions.OutcomesOf(cell, facts.Assumptions),
             Writes = facts.Audit?.ToOutcomes() ?? [],
             Backlogs = BacklogMeasurer.Measure(cell, facts),
@@ -231,12 +232,13 @@ internal sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             ? Takeovers.Of(happenings, facts.Recovery, facts.Faults.Min(fault => fault.Start))
             : [];
 
-    private RunWarning[] WarningsOf(RunFacts facts) =>
+    private string[] NotesOn(RunFacts facts) =>
         [
-            .. RunWarning.All("write-target", WriteTargets()),
-            .. facts.Warnings,
-            .. RunWarning.All("resharding", ReshardingMeasurer.NotesOn(facts)),
-            .. RunWarning.All("unfinished-work", IsCut ? [] : WorkPreconditions.NotesOn(cell, facts)),
+            .. IgnoredOptionCheck.NotesOf(cell),
+            .. WriteTargets(),
+            .. facts.Notes,
+            .. ReshardingMeasurer.NotesOn(facts),
+            .. IsCut ? [] : WorkPreconditions.NotesOn(cell, facts),
         ];
 
     /// <summary>

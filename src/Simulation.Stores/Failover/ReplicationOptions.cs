@@ -66,9 +66,8 @@ internal record ReplicationOptions
             RunNotes
                 .Of(deployment.World)
                 .Add(
-                    "batch-interval",
-                    $"'replication.lag' of '{deployment.Name}' is the interval between batches.",
-                    "To keep the standbys that far behind, set 'primary-backup.shipping-delay'."
+                    $"'replication.lag' of '{deployment.Name}' is the interval between batches. "
+                        + "To keep the standbys that far behind, set 'primary-backup.shipping-delay'."
                 );
         }
     }

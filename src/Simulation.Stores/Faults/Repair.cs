@@ -29,6 +29,7 @@ internal sealed class Repair(RepairOptions options) : Fault
             IsOneOff = true,
             ComponentKind = KvStore.Kind.Name,
             Requires = StoreAbilities.Repair,
+            ToleratedProtocol = "quorum",
         };
 
     /// <inheritdoc/>

@@ -26,5 +26,8 @@ internal static class DiskGaps
         );
 
     private static GapCondition While(Circumstance stall, string reason) =>
-        GapCondition.While(reason, "Pause the node instead", GapClaims.GoodService, stall);
+        new(reason, "Pause the node instead", GapClaims.GoodService, run => run.FirstTimeOf(stall))
+        {
+            EndsAt = run => run.TimesOf(stall)?.Last,
+        };
 }

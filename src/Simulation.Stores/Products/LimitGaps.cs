@@ -32,17 +32,14 @@ internal static class LimitGaps
         };
 
     public static GapCondition DynamoLongBurst { get; } =
-        When(
+        Warning(
             $"{BurstRule} That would have delayed this overload.",
             "Measure only the end of the overload",
-            GapClaims.Outage,
             run => HasUsedCredit(run) && run.Met(Circumstance.BurstBeyondCredit)
         );
 
     public static GapCondition DynamoEarlyBurst { get; } =
-        Assumed(
-            "burst-credit",
-            "no burst capacity from before the run",
+        Warning(
             "DynamoDB keeps up to 300 s of unused capacity for bursts. If the table had spare capacity before the "
                 + "run, that would have covered or delayed this overload.",
             BurstRemedy,
@@ -52,33 +49,23 @@ internal static class LimitGaps
         );
 
     public static GapCondition DynamoConflict { get; } =
-        When(
+        Warning(
             "In the STRONG mode, DynamoDB refuses a write while another region is writing the same item. The model "
                 + "accepted both.",
             "Write each key in only one region, or allow for the retries",
-            GapClaims.UpperBounds,
             run => run.Product!.Choice(DynamoDb.Mode) == "STRONG" && HasWritesOfTwoRegions(run)
-        ) with
-        {
-            Names = ["availability", "served", "error_rate", "refused"],
-            Affects = one => one.HasWrites,
-        };
+        );
 
     public static GapCondition CosmosSplit { get; } =
-        new(
+        Warning(
             "A split of a Cosmos DB partition divides its throughput. In the model, each part got the whole "
                 + "'capacity'.",
             "Check that you raise the provisioned throughput with each split",
-            GapClaims.GoodService,
-            run => run.FirstEvent("range-split")
-        )
-        {
-            AffectsOnlyWork = true,
-        };
+            run => run.FirstEvent("range-split") is not null
+        );
 
     public static GapCondition EtcdQuota { get; } =
-        Statement(
-            "etcd-quota",
+        Warning(
             "By default, etcd refuses writes once its keys and their history exceed 2 GiB. The model has no quota.",
             "Check your quota-backend-bytes and auto-compaction-retention",
             run =>
@@ -88,10 +75,9 @@ internal static class LimitGaps
         );
 
     public static GapCondition MongoVoters { get; } =
-        When(
+        Warning(
             "A MongoDB replica set has at most 7 voters. In the model, all of its members voted.",
             "Set 'votes' and 'priority' to 0 for the others",
-            GapClaims.Service,
             run =>
                 run is { OwnNodeCount: > MongoVotersMax, Product: { } product }
                 && (product.WrittenCount("shards") ?? 1) == 1
@@ -101,41 +87,34 @@ internal static class LimitGaps
     public static ModelGap MongoFlowControl { get; } =
         ModelGap.Conditional(
             "Flow control, which throttles writes while the majority lags.",
-            new GapCondition(
+            Warning(
                 "MongoDB's flow control throttles even w: 1 writes while a majority lags by 10 s. The model did not.",
                 "If your replica set disables it, set 'enableFlowControl: false'",
-                GapClaims.GoodService,
                 run =>
-                    StoreGaps.HasWriteConcernOne(run) && !run.Product!.IsSet("enableFlowControl")
-                        ? run.FirstTimeOf(Circumstance.MajorityBehind)
-                        : null
+                    run.Met(Circumstance.MajorityBehind)
+                    && StoreGaps.HasWriteConcernOne(run)
+                    && !run.Product!.IsSet("enableFlowControl")
             )
-            {
-                EndsAt = run => run.TimesOf(Circumstance.MajorityBehind)?.Last,
-                Affects = one => one.HasWrites,
-            }
         );
 
     public static ModelGap RdsFlowControl { get; } =
         ModelGap.Conditional(
             "Flow control, which throttles the writer while a reader lags.",
-            While(
+            Warning(
                 "RDS throttles the writer while a reader lags by 2 minutes. The model did not.",
-                "Lower the rate of writes",
-                GapClaims.GoodService,
-                Circumstance.StandbyFarBehind
+                "Take the throughput of writes as an upper bound",
+                run => run.Met(Circumstance.StandbyFarBehind)
             )
         );
 
     public static ModelGap CassandraSyncLag { get; } =
         ModelGap.Conditional(
             "The blocking of writes while a periodic sync is overdue.",
-            While(
+            Warning(
                 "A Cassandra replica stops acknowledging writes if its last complete sync began 1.5 periods ago. In "
                     + "the model it continued.",
                 "Set 'commitlog_sync: batch' to make writes wait for the disk",
-                GapClaims.GoodService,
-                Circumstance.SyncOverdue
+                run => run.Met(Circumstance.SyncOverdue)
             )
         );
 
@@ -143,16 +122,14 @@ internal static class LimitGaps
     public static ModelGap VitessBuffer { get; } =
         ModelGap.Conditional(
             "The limits on the size and the frequency of VTGate's buffering.",
-            When(
+            Warning(
                 "VTGate does not buffer a shard's second failover within a minute. The model did.",
                 "Keep the failovers a minute apart",
-                GapClaims.GoodService,
                 run => run.Product!.Flag("enable_buffer") && HasRepeatedHandover(run)
             ),
-            When(
+            Warning(
                 "A VTGate buffers at most 1,000 statements. The model held more.",
                 "Check your buffer_size and your number of VTGates",
-                GapClaims.GoodService,
                 run =>
                     run.Product!.Flag("enable_buffer")
                     && HandoversOf(run).Any(one => CountWaiting(run, one.Time) > VitessBufferSize)

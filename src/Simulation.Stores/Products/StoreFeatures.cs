@@ -7,6 +7,7 @@ namespace Simulation.Stores.Products;
 internal static class StoreFeatures
 {
     private static readonly Feature Lacking = new(FeatureSupport.Lacking);
+    private static readonly Feature Tolerated = new(FeatureSupport.Lacking, IsTolerated: true);
     private static readonly Feature NotModelled = new(FeatureSupport.NotModelled);
 
     public static ProductFeatures Postgres { get; } =
@@ -59,7 +60,7 @@ internal static class StoreFeatures
         {
             LocalIndex = Present("as if partitioned like its table"),
             Moves = StoreMoves.Ranges,
-            AsyncIndex = Lacking,
+            AsyncIndex = Tolerated,
         };
 
     public static ProductFeatures Spanner { get; } =
@@ -67,14 +68,14 @@ internal static class StoreFeatures
         {
             LocalIndex = Present("interleaved"),
             Moves = StoreMoves.Ranges,
-            AsyncIndex = Lacking,
+            AsyncIndex = Tolerated,
         };
 
     public static ProductFeatures MongoDb { get; } =
         new("MongoDB, \"Operational Restrictions in Sharded Clusters\" and \"Change Streams\"")
         {
-            AsyncIndex = Lacking,
-            TransactionalIndex = Lacking,
+            AsyncIndex = Tolerated,
+            TransactionalIndex = Tolerated,
             ChangeLog = Present("majority only"),
             CapturesMajorityOnly = true,
             Moves = StoreMoves.MongoDb,
@@ -86,9 +87,9 @@ internal static class StoreFeatures
         new("etcd, \"etcd3 API\"")
         {
             HasKeyRanges = true,
-            LocalIndex = Lacking,
-            AsyncIndex = Lacking,
-            TransactionalIndex = Lacking,
+            LocalIndex = Tolerated,
+            AsyncIndex = Tolerated,
+            TransactionalIndex = Tolerated,
         };
 
     /// <summary>Redis keeps its data in memory, and does not keep notifications for a disconnected consumer.</summary>
@@ -98,8 +99,8 @@ internal static class StoreFeatures
             LocalIndex = Lacking,
             AsyncIndex = Lacking,
             TransactionalIndex = Lacking,
-            ChangeLog = Lacking,
-            Storage = Lacking,
+            ChangeLog = Tolerated,
+            Storage = Tolerated,
         };
 
     /// <summary>A local secondary index of DynamoDB is queried within one partition key, and keys have none.</summary>

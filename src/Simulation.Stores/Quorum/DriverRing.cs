@@ -35,10 +35,7 @@ internal sealed class DriverRing(World world, RingView ring, IReadOnlyList<Node>
         {
             RunNotes
                 .Of(deployment.World)
-                .Add(
-                    "idle-key",
-                    $"'dc-failover' has no effect, because '{component}' has only one datacenter."
-                );
+                .Add($"'dc-failover' has no effect, because '{component}' has only one datacenter.");
         }
 
         return shown;

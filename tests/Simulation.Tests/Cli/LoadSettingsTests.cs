@@ -69,7 +69,6 @@ public sealed class LoadSettingsTests
                 .. Permissions,
                 "RealPath",
                 "IsBesideReal",
-                "IsDerived",
                 "IsStored",
                 "Metrics",
                 "MeasuresLoad",

@@ -41,13 +41,13 @@ public sealed class UnusedOptionTests
         "kind: service, calls: [db], balance: {choices: 4}}\n  db: {kind: database",
         "'choices' has no effect without 'by: choices'"
     )]
-    public void An_unused_key_is_refused(string component, string message)
+    public void An_unused_key_gives_a_warning_and_the_scenario_still_runs(string component, string message)
     {
         LoadResult result = Load(component);
 
         Problem problem = Assert.Single(result.Problems);
-        Assert.Equal((ProblemSeverity.Error, message), (problem.Severity, problem.Message));
-        Assert.Empty(result.Cells);
+        Assert.Equal((ProblemSeverity.Warning, message), (problem.Severity, problem.Message));
+        Assert.Single(result.Cells);
     }
 
     [Theory]
@@ -64,15 +64,12 @@ public sealed class UnusedOptionTests
         Assert.Empty(Load(QuorumInMatrix, Matrix("raft, quorum, chain")).Problems);
 
     [Fact]
-    public void A_key_that_another_value_of_a_parameter_would_use_is_dropped()
+    public void A_key_that_no_matrix_cell_uses_gives_one_warning_at_the_key()
     {
-        LoadResult result = Load(QuorumInMatrix, Matrix("raft, chain"));
+        Problem problem = Assert.Single(Load(QuorumInMatrix, Matrix("raft, chain")).Problems);
 
-        Assert.Empty(result.Problems);
-        Assert.All(result.Cells, cell =>
-            Assert.Contains("'quorum' has no effect", Assert.Single(cell.Ignored), StringComparison.Ordinal)
-        );
-        Assert.DoesNotContain("quorum", result.Cells[0].Resolved, StringComparison.Ordinal);
+        Assert.Equal((6, 45), (problem.Where.Line, problem.Where.Column));
+        Assert.Equal("remove 'quorum', or use the quorum protocol", problem.Suggestion);
     }
 
     [Fact]
@@ -80,7 +77,7 @@ public sealed class UnusedOptionTests
         Assert.Empty(Load(QuorumInMatrix, Matrix("raft, quorum"), "p=raft").Problems);
 
     [Fact]
-    public void A_client_setting_that_producers_do_not_use_is_refused() =>
+    public void A_client_setting_that_producers_do_not_use_gives_a_warning() =>
         Assert.Equal(
             "'roam' has no effect on a workload of kind 'messages'",
             Assert
@@ -94,7 +91,7 @@ public sealed class UnusedOptionTests
         );
 
     [Fact]
-    public void A_mix_that_the_kind_ignores_is_refused() =>
+    public void A_mix_that_the_kind_ignores_gives_a_warning() =>
         Assert.Equal(
             "'mix' has no effect on a workload of kind 'visibility'",
             Assert

@@ -275,9 +275,8 @@ internal sealed class QueueConsumer(
     {
         RunNotes
             .Of(World)
-            .State(
+            .Assume(
                 "consumer-reconnect",
-                $"consumers reconnect after {RecoveryPause}",
                 $"A consumer that lost its connection waited {RecoveryPause} before it connected again, as "
                     + "RabbitMQ's .NET client does by default. Other clients can be back at once."
             )

@@ -86,11 +86,11 @@ internal static class LatencySection
         return
         [
             view.Design.RowLabel,
-            Figures.Count(latencies.Count),
+            view.Design.PerRun(latencies.Count),
             .. Quantiles.Select(quantile => QuantileCell(latencies, quantile.Permille)),
             FormatDuration(latencies.Count == 0 ? null : latencies[^1]),
-            Figures.Count(window.Refused),
-            Figures.Count(window.Lost),
+            view.Design.PerRun(window.Refused),
+            view.Design.PerRun(window.Lost),
         ];
     }
 

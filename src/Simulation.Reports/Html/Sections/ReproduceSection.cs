@@ -21,7 +21,7 @@ internal static class ReproduceSection
             .Table(
                 "",
                 ["run", "design", "seed", "events", "fingerprint", "load fingerprint"],
-                report.StoredRuns.Select(run =>
+                report.Runs.Select(run =>
                     (IReadOnlyList<HtmlCell>)
                         [
                             new HtmlCell(run.Id, "mono"),

@@ -46,7 +46,6 @@ public sealed class ShadedWindowTests
             },
             run with
             {
-                Cell = [new("design", "other")],
                 Faults = [cut with { Direction = second }],
             },
         ]);

@@ -89,7 +89,7 @@ public sealed class FaultRoleTests
         );
         bool[] replaced =
         [
-            .. report.StoredRuns.Select(run =>
+            .. report.Runs.Select(run =>
                 run.LeaderTerms.Any(term =>
                     term.Start > SimTime.Zero + 3.Seconds && term.Start < SimTime.Zero + 5.Seconds
                 )
@@ -98,9 +98,11 @@ public sealed class FaultRoleTests
 
         Assert.Equal(
             replaced,
-            report.StoredRuns.Select(run => run.Topology!.Faults[0].Roles!.Components[0].MinorityLeaders == 1)
+            report.Runs.Select(run => run.Topology!.Faults[0].Roles!.Components[0].MinorityLeaders == 1)
         );
-        SetupScreen.Of(report).Shows($"The leader is in the {(replaced[0] ? "minority" : "majority")}.");
+        SetupScreen
+            .Of(report)
+            .Shows($"The leader is in the minority in {replaced.Count(one => one)} of 6 seeds.");
     }
 
     /// <summary>A key fails at level ALL exactly if the crashed node has one of its copies.</summary>

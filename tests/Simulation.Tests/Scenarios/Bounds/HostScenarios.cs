@@ -53,12 +53,7 @@ internal static class HostScenarios
         ScenarioLoader.Load(
             FileName,
             text,
-            new LoadOptions
-            {
-                IsDerived = true,
-                Kinds = LabCatalog.Kinds,
-                ReadFile = _ => null,
-            }
+            new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null }
         );
 
     /// <summary>

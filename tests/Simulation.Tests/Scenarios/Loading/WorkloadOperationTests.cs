@@ -86,11 +86,6 @@ public sealed class WorkloadOperationTests
             components: {db: { {{store}} } }
             workload: [{name: w, target: db, think: 100ms, {{workload}} }]
             """,
-            new LoadOptions
-            {
-                IsDerived = true,
-                Kinds = LabCatalog.Kinds,
-                ReadFile = _ => null,
-            }
+            new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null }
         );
 }
