@@ -17,6 +17,7 @@ internal static class CapacityFormula
 
     private const double Sent = 0.1;
     private const double Received = 0.3;
+    private const double QuorumRead = 0.4;
 
     /// <summary>The mean number of steps in a transaction of the usual workload.</summary>
     private const int Steps = 2;
@@ -65,13 +66,16 @@ internal static class CapacityFormula
     private static double? ReadFactorOf(LevelSetup setup, int live) =>
         (setup.Level.Name, setup.Replicas) switch
         {
-            ("quorum", 3) when live == 2 => 1 + Sent + Received,
+            ("quorum", 3) when live == 2 => 1 + Sent + QuorumRead,
 
             // Among three replicas, one is the nearest for both of the others.
-            ("quorum", 3) when setup.Topology.RegionCount > 1 => 1 + Sent + (2 * Received),
+            ("quorum", 3) when setup.Topology.RegionCount > 1 => 1 + Sent + (2 * QuorumRead),
             ("quorum", _) when setup.Topology.RegionCount > 1 => null,
-            ("quorum", int replicas) => 1 + ((Sent + Received) * (replicas / 2)),
-            ("local-quorum", _) => 1 + Sent + Received,
+            ("quorum", 3) => 1 + Sent + QuorumRead,
+
+            // Five or seven replicas fill three zones unevenly, so one of them is asked by one replica more.
+            ("quorum", int replicas) => 1 + ((Sent + QuorumRead) * (replicas / 2)) + QuorumRead,
+            ("local-quorum", _) => 1 + Sent + QuorumRead,
             _ => 1,
         };
 }

@@ -18,8 +18,8 @@ internal static class LevelMethod
             + "takes 1 ms. Raft has etcd's timers and sends each write at once. Traffic includes heartbeats and "
             + "repairs.";
         yield return "For capacity, the store has the setting 'cpu'. A replica pays 30% of an operation's cost "
-            + "to receive it and 10% to send it. In a quorum store, it pays all of a write's cost. The costs are "
-            + $"about 15 times PostgreSQL's, so compare the ratios. {Load}";
+            + "to receive it and 10% to send it. In a quorum store, it pays all of a write's cost and 40% of a "
+            + $"read's. The costs are about 15 times PostgreSQL's, so compare the ratios. {Load}";
         yield return "Each further column differs from '95% reads' in one setting, and each shard adds its own "
             + "nodes. With one replica down, the last replica is lost before the load starts, and the others "
             + "share the clients evenly. Writes that need all replicas then fail at any load.";

@@ -89,10 +89,26 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
     private static int RateAt(int step) =>
         (int)Math.Round(RateMin * Math.Pow(2, (double)step / StepsPerDoubling));
 
+    /// <summary>
+    /// Returns the length of a trial. Every replica of a quorum store queues requests that are work for all of them,
+    /// so its trial has ten times the requests that the permitted queues hold.
+    /// </summary>
+    private int SecondsAt(int rate) =>
+        setup.Level switch
+        {
+            { IsIsolation: true } => 4,
+            { IsQuorum: true } => Math.Clamp(
+                (int)Math.Ceiling(10.0 * QueueMax * setup.Replicas / rate),
+                2,
+                20
+            ),
+            _ => 2,
+        };
+
     private bool IsSustained(int step)
     {
         int rate = RateAt(step);
-        RunResult run = runner.Run(CreateScenario(rate, setup.Level.IsIsolation ? 4 : 2), measuresLoad: true);
+        RunResult run = runner.Run(CreateScenario(rate, SecondsAt(rate)), measuresLoad: true);
         ThroughputPoint point = _pointByStep[step] = PointOf(rate, run);
         _bottleneckByStep[step] = BottleneckOf(run, point);
         return point.Availability >= AvailabilityMin

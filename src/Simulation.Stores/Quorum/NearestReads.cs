@@ -5,7 +5,8 @@ using Simulation.Kernel.Time;
 
 namespace Simulation.Stores.Quorum;
 
-/// <summary>Sends each read to the nearest quorum, and to further replicas if a reply is later than usual.</summary>
+/// <summary>Sends each read to the nearest quorum, and to one further replica if a reply is later than usual.</summary>
+/// <remarks>Source: <c>maybeTryAdditionalReplicas</c> in Cassandra's AbstractReadExecutor.</remarks>
 internal sealed class NearestReads
 {
     private readonly IProcessContext _context;
@@ -48,18 +49,27 @@ internal sealed class NearestReads
         List<int> targets = read.Rule.Choose(read.Spares);
         read.DigestSenders = usesDigests ? [.. targets.Skip(1)] : [];
         Send(read, targets);
+        if (!read.HasRepliedToClient && read.Spares.Length > 0 && targets.Count > 0)
+        {
+            SimDuration wait = _threshold.WaitOf(targets.Max(replica => _roundTrips[replica]));
+            _waiting.Enqueue(read, (_context.Monotonic + wait, read.Id));
+        }
+
         SetTimer();
     }
 
-    public void OnReply(int replica, Get request) =>
+    public void OnReply(int replica, Get request)
+    {
+        _threshold.OnReply(_context.Monotonic - request.SentAt);
         _snitch?.Add(replica, _context.Monotonic - request.SentAt, _context.Monotonic);
+    }
 
     /// <summary>Records the latency of a request that has reached its quorum or timed out, if it is a read.</summary>
     public void OnEnded(QuorumRequest request)
     {
         if (request.ReadAt is { } start)
         {
-            _threshold.Add(_context.Monotonic - start, _context.Monotonic);
+            _threshold.OnRead(_context.Monotonic - start, _context.Monotonic);
         }
     }
 
@@ -93,12 +103,6 @@ internal sealed class NearestReads
                 }
             );
         }
-
-        if (!read.HasRepliedToClient && read.Spares.Length > 0 && targets.Count > 0)
-        {
-            SimDuration wait = _threshold.Value ?? targets.Max(replica => _roundTrips[replica]) * 2;
-            _waiting.Enqueue(read, (_context.Monotonic + wait, read.Id));
-        }
     }
 
     private void RetryDue()
@@ -114,8 +118,7 @@ internal sealed class NearestReads
                 List<int> quorum = read.Rule.Choose(
                     read.Replies.Select(reply => reply.Place).Concat(read.Spares)
                 );
-                quorum.RemoveAll(read.HasContacted);
-                Send(read, quorum);
+                Send(read, [.. quorum.Where(replica => !read.HasContacted(replica)).Take(1)]);
             }
         }
 

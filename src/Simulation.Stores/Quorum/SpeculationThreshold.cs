@@ -3,7 +3,10 @@ using Simulation.Kernel.Time;
 namespace Simulation.Stores.Quorum;
 
 /// <summary>The 99th percentile of a coordinator's recent reads, after which it asks a further replica.</summary>
-/// <remarks>Source: <c>updateSpeculationThreshold</c> in Cassandra's ColumnFamilyStore.</remarks>
+/// <remarks>
+/// Source: <c>updateSpeculationThreshold</c> in Cassandra's ColumnFamilyStore. A run starts in a cluster that has
+/// already learned its threshold, so twice the slowest reply stands in for it until the first update.
+/// </remarks>
 internal sealed class SpeculationThreshold
 {
     private const int SamplesMax = 1_000;
@@ -13,12 +16,17 @@ internal sealed class SpeculationThreshold
     private static readonly SimDuration Margin = 1.Milliseconds;
 
     private readonly Queue<SimDuration> _latencies = new();
-    private SimTime _updateAt;
+    private SimDuration _slowestReply;
+    private SimDuration? _percentile;
+    private SimTime? _updateAt;
 
-    /// <summary>The threshold, or null before the first read has ended.</summary>
-    public SimDuration? Value { get; private set; }
+    /// <summary>Returns the wait of a read whose farthest replica is <paramref name="roundTrip"/> away.</summary>
+    public SimDuration WaitOf(SimDuration roundTrip) =>
+        (_percentile ?? (SimDuration.Max(roundTrip, _slowestReply) * 2)) + Margin;
 
-    public void Add(SimDuration latency, SimTime now)
+    public void OnReply(SimDuration latency) => _slowestReply = SimDuration.Max(_slowestReply, latency);
+
+    public void OnRead(SimDuration latency, SimTime now)
     {
         _latencies.Enqueue(latency);
         if (_latencies.Count > SamplesMax)
@@ -26,11 +34,11 @@ internal sealed class SpeculationThreshold
             _latencies.Dequeue();
         }
 
-        // The first reads say little about the tail, so their estimate is renewed whenever their number has doubled.
-        if (now >= _updateAt || int.IsPow2(_latencies.Count))
+        _updateAt ??= now + UpdateInterval;
+        if (now >= _updateAt)
         {
             _updateAt = now + UpdateInterval;
-            Value = _latencies.Order().ElementAt(_latencies.Count * 99 / 100) + Margin;
+            _percentile = _latencies.Order().ElementAt(_latencies.Count * 99 / 100);
         }
     }
 }

@@ -43,6 +43,24 @@ public sealed class CassandraDatacenterTests
         AssertHolds($"{Cassandra}, consistency_level: {level}", "", fault, $"availability == {percent}%");
 
     /// <summary>
+    /// A quorum of nine has two replicas in eu. Cassandra's AbstractReadExecutor asks only one further replica, so a
+    /// read cannot replace both before the snitch or gossip has noticed their loss.
+    /// </summary>
+    [Fact]
+    public void Read_asks_only_one_further_replica()
+    {
+        string scenario = Scenario(
+                $"{Cassandra}, consistency_level: QUORUM",
+                "mix: {read: 100%}",
+                "region-outage, region: eu",
+                "availability == 0%"
+            )
+            .MustReplace("25s..30s", "2s..4s");
+
+        TestScenario.AssertHeld(TestScenario.RunWithNamedModels(TestScenario.Load(scenario)[0]));
+    }
+
+    /// <summary>
     /// Each region has one zone here, so only the client's hop and those between regions are billable.
     /// </summary>
     [Theory]
@@ -107,7 +125,7 @@ public sealed class CassandraDatacenterTests
         $$"""
             scenario: v1
             name: datacenters
-            duration: 12s
+            duration: {{(fault.Length == 0 ? 12 : 32)}}s
             topology:
               cost: {leaving-cloud: $0.09/GB}
               regions:
@@ -124,6 +142,11 @@ public sealed class CassandraDatacenterTests
               - {name: users, target: db, clients: {us: 1}, rate: 20/s, arrival: constant, keys: {count: 1000},
                  {{load}} }
             faults: [{{(fault.Length == 0 ? "" : $"{{id: f, at: 1s, inject: {fault}}}")}}]
-            expect: [{{string.Join(", ", claims.Select(claim => $"{{that: '{claim}', during: 5s..10s}}"))}}]
+            expect: [{{string.Join(
+                ", ",
+                claims.Select(claim =>
+                    $"{{that: '{claim}', during: {(fault.Length == 0 ? "5s..10s" : "25s..30s")}}}"
+                )
+            )}}]
             """;
 }

@@ -1,4 +1,5 @@
 using Simulation.Scenarios.Running;
+using Simulation.Testing;
 
 namespace Simulation.Tests.Composition.Laws.Physics;
 
@@ -17,7 +18,6 @@ public sealed class ReplicaLimitTests
     [InlineData("shards: 1, replication: {protocol: multi-leader}", Writes, 50)]
     [InlineData("product: etcd, serializable: true", Reads, 150)]
     [InlineData("product: cassandra, consistency_level: ONE", Reads, 150)]
-    [InlineData("product: cassandra, consistency_level: QUORUM", Reads, 75)]
     [InlineData("shards: 1, replication: {protocol: multi-leader}", Reads, 150)]
     public void Throughput_is_total_capacity_divided_by_replicas_per_request(
         string store,
@@ -32,6 +32,28 @@ public sealed class ReplicaLimitTests
             $"throughput >= {rate * 9 / 10}/s during 8s..18s",
             $"throughput <= {rate * 11 / 10}/s during 8s..18s"
         );
+
+    /// <summary>
+    /// Two of three replicas execute each read, so the limit is 75/s. Until the coordinators have learned their 99th
+    /// percentile under this load, more than 1% of the reads also go to the third.
+    /// </summary>
+    [Fact]
+    public void Quorum_reads_cost_two_replicas_once_speculation_has_settled()
+    {
+        string scenario = LabScenario.Text(
+            $$"""
+            components: {db: {kind: database, product: cassandra, consistency_level: QUORUM, capacity: 50/s} }
+            workload: [{name: w, target: db, clients: 24, think: 10ms, timeout: 10s, {{Reads}}, keys: {count: 10000} }]
+            expect: [{that: throughput >= 70/s, during: 30s..58s}, {that: throughput <= 76/s, during: 30s..58s}]
+            """
+        );
+
+        TestScenario.AssertHeld(
+            TestScenario.RunWithNamedModels(
+                TestScenario.Load(scenario.MustReplace("duration: 20s", "duration: 60s")).Single()
+            )
+        );
+    }
 
     [Theory]
     [InlineData("product: etcd")]
