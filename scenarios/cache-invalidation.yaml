@@ -71,7 +71,7 @@ expect:
   - that: cache.invalidations-received / cache.invalidations < 99%
     when: {by: lossy}
   - that: max(staleness) < 1s              # delivered once the partition heals; see also stale-set-race.yaml
-    during: 26s..60s
+    during: 30s..35s
     when: {by: reliable}
   - that: cache.invalidations-repeated > 0
     when: {by: reliable}

@@ -48,8 +48,8 @@ workload:
     kind: list-append
     clients: {us: 6, eu: 6}
     target: db
-    rate: 120/s
-    keys: {count: 60, pick: uniform}
+    rate: 200/s
+    keys: {count: 100, pick: uniform}
     min-txn-length: 2
     mix: {read: 30%, write: 70%}
     timeout: 3s
@@ -67,9 +67,10 @@ expect:
   - that: availability(region=eu) >= 95%
     during: crash
     when: {decision-log: raft}
-  - that: availability(region=eu) < 95%    # transactions time out on the locks of the blocked ones
-    during: crash
+  - that: max(db.in-doubt) > 8s            # the locks are held until the coordinator is back
     when: {decision-log: disk}
+  - that: max(db.in-doubt) < 8s
+    when: {decision-log: raft}
 
 reached: [transaction-in-doubt]
 

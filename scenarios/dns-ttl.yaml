@@ -5,7 +5,7 @@ title: "DNS failover with a 5 s or 60 s TTL, or anycast: how long do clients kee
 description: >
   A service runs in two regions, and DNS sends all clients to the first. At 60 s that region fails. The DNS servers
   detect this after three failed health checks, 5 s apart, but each client moves only when its cached record
-  expires. In one design, 10% of clients ignore the TTL and never move. With anycast, all clients move as soon as
+  expires. In one design, 20% of clients ignore the TTL and never move. With anycast, all clients move as soon as
   the routes converge. Compare the recovery time (RTO).
 tags: [routing, dns, disaster-recovery]
 
@@ -19,7 +19,7 @@ matrix:
   path: [ttl-5s, ttl-60s, ttl-60s-stubborn, anycast]
   include:
     - {path: ttl-60s, ttl: 60s}
-    - {path: ttl-60s-stubborn, ttl: 60s, stubborn: 10%}
+    - {path: ttl-60s-stubborn, ttl: 60s, stubborn: 20%}
     - {path: anycast, mode: anycast}
 
 topology:
@@ -70,7 +70,7 @@ expect:
     when: {path: ttl-60s}
   - that: rto <= 90s
     when: {path: ttl-60s}
-  - that: max(edge.client-moved) <= 60s      # every client moves within one TTL
+  - that: max(edge.client-moved) <= 70s      # every client moves with its first request after one TTL
     when: {path: ttl-60s}
   - that: availability < 97%                 # clients that ignore the TTL never recover
     when: {path: ttl-60s-stubborn}

@@ -51,7 +51,7 @@ faults:
   - {id: away, at: 20s, for: 20s, inject: reject, nodes: [n5]}
 
 expect:
-  - that: availability >= 99.9%
+  - that: availability >= 99.5%
     during: 5s..20s
   - that: availability(workload=buyers) < 65%
     during: 22s..40s

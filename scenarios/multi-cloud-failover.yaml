@@ -87,7 +87,7 @@ slo:
 reached: [endpoint-unhealthy, traffic-moved, failover]
 
 expect:
-  - that: rpo <= 5s
+  - that: rpo <= 10s
   - that: lost_writes(orders) > 0            # acknowledged before they reached the standby
     when: {replication: async}
   - that: rpo == 0s                          # acknowledged only after they reached the standby

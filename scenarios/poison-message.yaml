@@ -55,7 +55,7 @@ workload:
     drain: 10s
 
 expect:
-  - that: billing.done < 5000               # of about 14,000; the partitions stop one by one
+  - that: billing.done < 11000              # of 16,000; each partition stops after about 1,000
     when: {design: log-retry}
   - that: billing.done < 2000               # each consumer is stuck on one poison message
     when: {design: classic-retry}

@@ -58,13 +58,13 @@ faults:
     nodes: [w1]
 
 expect:
-  - that: p50(of-log.end-to-end) > 100ms    # at least half of the jobs wait behind a slow one
+  - that: p90(of-log.end-to-end) > 1s       # many jobs wait behind a slow one
     when: {by: log}
   - that: p50(of-queue.end-to-end) < 20ms
     when: {by: queue}
   - that: p99(of-log.end-to-end) > 30s      # two partitions stall until the session times out
     when: {by: log}
-  - that: p99(of-queue.end-to-end) < 1s     # only the crashed worker's current job is delayed
+  - that: p95(of-queue.end-to-end) < 1s     # only the slow jobs and that of the crashed worker take long
     when: {by: queue}
   - that: history(jobs) is in-order         # the queue does not guarantee this
     when: {by: log}

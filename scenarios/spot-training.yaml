@@ -64,14 +64,16 @@ faults:
 expect:
   - that: max(training.step-time) > 22h       # a third of the time is spent on checkpoints
     when: {every: 2m}
-  - that: max(training.step-time) < 19h       # the two jobs run one after the other
+  - that: max(training.step-time) < 22h       # the two jobs run one after the other
     when: {every: 20m, gang: "true"}
   - that: max(training.step-time) > 20h       # each interruption loses hours of work
     when: {every: 4h}
-  - that: max(training.step-time) > 30h       # a job needs eight uninterrupted hours
+  - that: max(training.work-lost) > 2h        # an interruption loses all work, so a job may never finish
     when: {every: "off"}
   - that: training.steps-done == 3
-    when: {gang: "true"}
+    when: {every: 2m}
+  - that: training.steps-done == 3
+    when: {every: 20m, gang: "true"}
   - that: training.steps-done == 1            # the two partly scheduled jobs deadlock
     when: {gang: "false"}
   - that: max(training.gpu-idle) == 6

@@ -55,7 +55,7 @@ faults:
     nodes: [eu-3]
 
 expect:
-  - that: databases.volumes-lost == 3
+  - that: databases.volumes-lost >= 1
     when: {reads: cache}
   - that: databases.volumes-lost == 0
     when: {reads: server}

@@ -14,7 +14,13 @@ public closed record Verdict
     /// The unknown verdict. The checker ran out of budget, does not support the history, or failed.
     /// </summary>
     /// <param name="Reason">One sentence that gives the cause and how far the check got.</param>
-    public sealed record Undecided(string Reason) : Verdict;
+    public sealed record Undecided(string Reason) : Verdict
+    {
+        /// <summary>
+        /// Whether the history has nothing that could violate the model, so that another run may decide.
+        /// </summary>
+        internal bool LacksEvidence { get; init; }
+    }
 
     /// <summary>The history violates the model.</summary>
     /// <param name="Anomaly">The anomaly's name, such as <c>stale-read</c>.</param>

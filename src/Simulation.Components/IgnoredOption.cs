@@ -1,8 +1,8 @@
 namespace Simulation.Components;
 
 /// <summary>
-/// A value that a component accepts but does not honour. Unlike an <see cref="OptionCondition"/>, it is reported even
-/// if other matrix cells use the key, and also in the run's report, because the run is not what its label says.
+/// A value that a component cannot honour. Unlike an <see cref="OptionCondition"/>, it is refused even if other matrix
+/// cells use the key, because the run would not be what its label says.
 /// </summary>
 /// <param name="Key">The path of the option, such as <c>replication.protocol</c>.</param>
 /// <param name="Message">What the component does instead.</param>

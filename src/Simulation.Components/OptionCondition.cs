@@ -8,7 +8,7 @@ internal interface IConditionalOptions
 }
 
 /// <summary>
-/// A condition under which some keys have an effect. The loader warns about a key that the scenario sets if no
+/// A condition under which some keys have an effect. The loader refuses a key that the scenario sets if no
 /// matrix cell meets the condition.
 /// </summary>
 /// <param name="IsMet">Whether the keys have an effect.</param>

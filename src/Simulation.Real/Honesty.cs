@@ -1,3 +1,4 @@
+using Simulation.Kernel;
 using Simulation.Kernel.Time;
 using Simulation.Real.Loads;
 using Simulation.Results.Running;
@@ -72,7 +73,7 @@ internal static class Honesty
 
         return result with
         {
-            Notes = notes,
+            Warnings = [.. RunWarning.All("real-run", notes)],
             Metrics =
             [
                 .. result.Metrics,

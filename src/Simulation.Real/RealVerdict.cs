@@ -1,3 +1,4 @@
+using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 using Simulation.Measurement.Facts;
@@ -77,6 +78,9 @@ internal sealed class RealVerdict(
         );
         int repeated = workloads.Sum(one => one.Load.RepeatedCount);
         string[] retries = repeated == 0 ? [] : [$"Real clients resent {repeated} requests."];
-        return withLag with { Notes = [.. withLag.Notes, .. Notes, .. retries] };
+        return withLag.With([
+            .. RunWarning.All("unapplied-option", Notes),
+            .. RunWarning.All("real-retries", retries),
+        ]);
     }
 }

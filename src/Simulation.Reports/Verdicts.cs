@@ -8,7 +8,7 @@ public static class Verdicts
 {
     /// <summary>
     /// Returns the exit code for a set of runs. Non-determinism takes precedence over a failure, and a
-    /// failure over an unknown verdict. Warnings are ignored.
+    /// failure over an unknown verdict. Warnings are ignored. Runs that differ only in their seed are judged together.
     /// </summary>
     public static ExitCode Exit(IReadOnlyList<RunResult> runs)
     {
@@ -19,7 +19,7 @@ public static class Verdicts
 
         Judgement[] verdicts =
         [
-            .. ChecksOf(runs)
+            .. ChecksOf(SeedVerdicts.Combine(runs))
                 .SelectMany(checks => checks)
                 .Where(one => !one.IsWarning)
                 .Select(one => one.Judgement),

@@ -195,7 +195,7 @@ internal sealed record StorePlan(
         }
     }
 
-    /// <summary>Returns a warning if the replication factor is above a quorum store's default copies.</summary>
+    /// <summary>Returns an error if the replication factor is above a quorum store's default copies.</summary>
     public IEnumerable<IgnoredOption> FindIgnoredFactor()
     {
         if (

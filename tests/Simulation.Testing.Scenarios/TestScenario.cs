@@ -21,6 +21,9 @@ public static class TestScenario
                 Kinds = LabCatalog.Kinds,
                 ReadFile = _ => null,
                 Sets = sets,
+
+                // One template serves many modes, each of which leaves some of its keys idle.
+                IsDerived = true,
             }
         );
         return loaded.Cells.Count > 0
@@ -40,7 +43,16 @@ public static class TestScenario
     public static string[] Problems(string text) =>
         [
             .. ScenarioLoader
-                .Load("test.yaml", text, new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null })
+                .Load(
+                    "test.yaml",
+                    text,
+                    new LoadOptions
+                    {
+                        Kinds = LabCatalog.Kinds,
+                        ReadFile = _ => null,
+                        IsDerived = true,
+                    }
+                )
                 .Problems.Where(problem => problem.Severity == ProblemSeverity.Error)
                 .Select(problem => problem.Message),
         ];

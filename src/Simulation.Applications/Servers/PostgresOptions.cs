@@ -102,7 +102,11 @@ internal sealed record PostgresOptions : ServerOptions, IConditionalOptions
                 "retry_timeout",
                 "maximum_lag_on_failover"
             ),
-            OptionCondition.Requires("'synchronous_mode'", SynchronousMode, "synchronous_mode_strict"),
+            OptionCondition.Requires(
+                "'synchronous_mode'",
+                SynchronousMode || !SynchronousModeStrict,
+                "synchronous_mode_strict"
+            ),
         ];
 
     /// <inheritdoc/>

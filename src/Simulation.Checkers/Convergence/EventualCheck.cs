@@ -60,6 +60,9 @@ internal static class EventualCheck
                 hasAgreed
                     ? new Verdict.Holds()
                     : new Verdict.Undecided("no two clients read the same key after its last update")
+                    {
+                        LacksEvidence = true,
+                    }
             );
     }
 

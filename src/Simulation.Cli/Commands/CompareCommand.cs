@@ -34,7 +34,6 @@ internal sealed class CompareCommand : Command
           simlab compare 7f3c91 a41b02 --html compared.html
         """;
 
-    private const int DefaultSeeds = 5;
     private const int MatrixSeedsMin = 4;
 
     private readonly Argument<string[]> _inputs = CommonOptions.FilesArgument(
@@ -47,7 +46,8 @@ internal sealed class CompareCommand : Command
     };
     private readonly SeedsFlag _seeds = new(
         "Run each scenario file under the seeds A to B, or under N consecutive seeds that start at the baseline's "
-            + $"seed. Default: {DefaultSeeds}, or the seeds of its matrix if it has at least {MatrixSeedsMin}."
+            + $"seed. Default: {SeedSeries.DefaultCount}, or the seeds of its matrix if it has at least "
+            + $"{MatrixSeedsMin}."
     );
     private readonly Option<int?> _seedsMax = new("--max-seeds")
     {
@@ -336,7 +336,7 @@ internal sealed class CompareCommand : Command
         List<ulong> listed = [.. first.Scenario.Runs.Select(run => run.Seed).Distinct()];
         return requested is null && listed.Count >= MatrixSeedsMin
             ? listed
-            : (requested ?? new SeedChoice(null, DefaultSeeds)).SeedsFor(first.Scenario);
+            : (requested ?? new SeedChoice(null, SeedSeries.DefaultCount)).SeedsFor(first.Scenario);
     }
 
     /// <summary>Runs a file in the simulator and on real systems. Returns null after printing its problems.</summary>
@@ -370,7 +370,7 @@ internal sealed class CompareCommand : Command
     )
     {
         bool isGate = parsed.GetValue(_failOn) is not [];
-        string advice = MoreSeedsAdvice.For(parsed, inputs, _seeds.Read(parsed), DefaultSeeds);
+        string advice = MoreSeedsAdvice.For(parsed, inputs, _seeds.Read(parsed), SeedSeries.DefaultCount);
         if (BaselineVersion.FindMismatch(inputs) is { } mismatch)
         {
             if (isGate)

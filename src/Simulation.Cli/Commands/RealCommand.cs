@@ -131,7 +131,14 @@ internal sealed class RealCommand : Command
         };
         ExitCode exit = _shell.IsInterrupted ? ExitCode.Interrupted : report.Exit;
         string? page = folder is null ? null : Path.Combine(folder, "report.html");
-        TerminalFacts facts = new(_shell.Elapsed, page, report.Runs.Count, Width: null, HasBar: false, exit);
+        TerminalFacts facts = new(
+            _shell.Elapsed,
+            page,
+            report.JudgedRuns.Count,
+            Width: null,
+            HasBar: false,
+            exit
+        );
         if (printer.Format is not (OutputFormat.Human or OutputFormat.Plain))
         {
             // Machine-readable formats have no place for notes, such as the options that were not applied.

@@ -37,7 +37,8 @@ internal sealed class RunCommand : Command
     );
     private readonly Option<ulong?> _seed = CommonOptions.SeedOption();
     private readonly SeedsFlag _seeds = new(
-        "Run under the seeds A to B, or under N consecutive seeds that start at --seed or the scenario's seed."
+        "Run and store the seeds A to B, or N consecutive seeds that start at --seed or the scenario's seed. "
+            + $"Without any seed, {SeedSeries.DefaultCount} are judged and one is stored."
     );
     private readonly ScenarioFlags _scenario = new();
     private readonly SwarmFlags _swarm = new();
@@ -134,7 +135,9 @@ internal sealed class RunCommand : Command
         ScenarioInput input = new(_shell);
         List<ScenarioSource> sources = [.. files.Select(file => CreateSource(input, file, parsed))];
         List<LoadedScenario> scenarios = sources.ConvertAll(source =>
-            SeedSeries.Load(_laboratory, source, seeds)
+            seeds is null && !_surveyFault.IsGiven(parsed)
+                ? SeedSeries.WithFurtherSeeds(_laboratory, source, _laboratory.Load(source))
+                : SeedSeries.Load(_laboratory, source, seeds)
         );
         scenarios.ForEach(scenario => scenario.PrintProblems(_shell, form == OutputFormat.GitHub));
         if (scenarios.Exists(scenario => scenario.ProblemCount > 0))
@@ -171,8 +174,10 @@ internal sealed class RunCommand : Command
         bool isFull =
             settings.ResultsRoot is not null
             && !scenarios.SelectMany(one => one.Runs).All(settings.Storage.IsLean);
-        (runner.Progress as BatchDisplay)?.Advice = isFull
-            ? "So is --store lean, which writes less."
+        (runner.Progress as BatchDisplay)?.Advice =
+            scenarios.Exists(one => one.FurtherRuns.Count > 0)
+                ? $"With --seeds 1, it runs one seed instead of {SeedSeries.DefaultCount}."
+            : isFull ? "So is --store lean, which writes less."
             : "Ctrl+C or --time-limit reports the finished runs.";
 
         // Read these first, because the new results may update them.
@@ -268,7 +273,7 @@ internal sealed class RunCommand : Command
             return completed.Exit;
         }
 
-        if (_shell.Stop.IsStopped && completed.Report?.Runs.Count < completed.Planned)
+        if (_shell.Stop.IsStopped && completed.Report?.JudgedRuns.Count < completed.Planned)
         {
             _shell.Say($"simlab: {source.Path} did not finish, so determinism was not verified");
             return completed.Exit;
@@ -312,7 +317,10 @@ internal sealed class RunCommand : Command
     {
         for (int index = 0; index < completed.Count; index++)
         {
-            if (completed[index].Report is not { } report || report.Runs.Count < completed[index].Planned)
+            if (
+                completed[index].Report is not { } report
+                || report.JudgedRuns.Count < completed[index].Planned
+            )
             {
                 _shell.Say($"simlab: {sources[index].Path} did not finish, so no summary was written");
                 continue;

@@ -38,7 +38,12 @@ internal static class ScenarioTemplate
     public static void Write(Shell shell, ILaboratory laboratory, string name, string path)
     {
         string Beside(string file) => Path.Combine(Path.GetDirectoryName(path) ?? "", file);
-        string text = ReadTemplate(name);
+
+        // Without a seed, the copy is judged under several.
+        string text = string.Join(
+            '\n',
+            ReadTemplate(name).Split('\n').Where(line => !line.StartsWith("seed:", StringComparison.Ordinal))
+        );
         List<(string Path, string Text)> others = [];
         foreach (string script in ScriptFiles.NamedIn(text))
         {

@@ -8,6 +8,7 @@ using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Experiments.Reference;
 using Simulation.Experiments.Runs;
+using Simulation.Experiments.Variations;
 using Simulation.Kernel;
 using Simulation.Kernel.Events;
 using Simulation.Kernel.Nodes;
@@ -253,12 +254,19 @@ internal sealed class Laboratory(KindCatalog kinds, Shell? shell = null) : ILabo
             }
         }
 
-        return new PlannedRun(label, cell.Seed, cell.Resolved, Execute)
+        PlannedRun planned = new(label, cell.Seed, cell.Resolved, Execute)
         {
             Cell = cell.Cell,
             Scenario = cell,
             Under = seed => cell.Under(seed) is { } other ? Plan(source, other, index, snapshot) : null,
             Isolation = cell.Isolation,
+        };
+        return planned with
+        {
+            Run = options =>
+                Execute(options) is not { } run ? null
+                : options.Recovery == RecoveryChecks.None ? run
+                : new LongerRun(this, source, planned).Confirm(run, options),
         };
     }
 

@@ -28,14 +28,13 @@ internal sealed class Grader(Shell shell, ILaboratory laboratory, BatchRunner ru
     public ExitCode Grade(Answer answer)
     {
         Exercise exercise = answer.Exercise;
-        LoadedScenario scenario = laboratory.Load(
-            new()
-            {
-                Path = answer.Path,
-                Text = answer.Text,
-                ExtensionsRefused = null,
-            }
-        );
+        ScenarioSource source = new()
+        {
+            Path = answer.Path,
+            Text = answer.Text,
+            ExtensionsRefused = null,
+        };
+        LoadedScenario scenario = SeedSeries.WithFurtherSeeds(laboratory, source, laboratory.Load(source));
 
         // A misspelled key also breaks a rule, but the loader knows which key was meant.
         bool hasTypo = scenario.Found.Any(one =>
@@ -84,7 +83,7 @@ internal sealed class Grader(Shell shell, ILaboratory laboratory, BatchRunner ru
         }
 
         ExitCode exit = shell.IsInterrupted ? ExitCode.Interrupted : completed.Exit;
-        IReadOnlyList<RunResult> runs = completed.Report?.Runs ?? [];
+        IReadOnlyList<RunResult> runs = completed.Report?.JudgedRuns ?? [];
         IEnumerable<string> goals = runs.SelectMany(run => run.Expectations)
             .GroupBy(ExpectationKey.Of)
             .SelectMany(goal => Describe([.. goal], completed.Planned));

@@ -1,6 +1,7 @@
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Output;
 using Simulation.Experiments.Lab;
+using Simulation.Experiments.Runs;
 using Simulation.Kernel.Time;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
@@ -38,7 +39,7 @@ internal sealed class Replay(PlannedRun run, Shell shell)
     public ScriptMistake? Mistake { get; private set; }
 
     /// <summary>Runs to the end. Returns null if interrupted.</summary>
-    public RunResult? RunToEnd() => Execute(new RunWishes());
+    public RunResult? RunToEnd() => Execute(new RunWishes { Recovery = RecoveryChecks.All });
 
     /// <summary>Returns the node states after all events up to and including a time.</summary>
     /// <param name="until">The time to stop at, or null for the end.</param>

@@ -47,9 +47,7 @@ internal static class RunOutput
             return null;
         }
 
-        ulong? seed = seeds is null
-            ? source.Seed
-            : completed.Report?.Runs.FirstOrDefault(run => Verdicts.Exit([run]) == ExitCode.Failed)?.Seed;
+        ulong? seed = seeds is null ? source.Seed : completed.Report?.Seed;
         return PrintedCommand.Of([
             "vary",
             source.Path,
@@ -68,7 +66,7 @@ internal static class RunOutput
         {
             if (
                 scenario.Report is { } report
-                && before?.Compare(report.Runs[0], allowsChange: true) is { } warning
+                && before?.Compare(report.StoredRuns[0], allowsChange: true) is { } warning
             )
             {
                 shell.Say(warning);

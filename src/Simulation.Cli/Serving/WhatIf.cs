@@ -1,6 +1,7 @@
 using Simulation.Cli.Learning;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
+using Simulation.Experiments.Runs;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Playbacks;
@@ -47,6 +48,7 @@ internal static class WhatIf
             {
                 NamesObserved = true,
                 RecordsTopology = true,
+                Recovery = RecoveryChecks.All,
                 Progress = fraction => onProgress((int)(fraction * 100)),
                 IsCancelled = isCancelled,
             };

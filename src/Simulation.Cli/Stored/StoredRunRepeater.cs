@@ -96,6 +96,7 @@ internal sealed class StoredRunRepeater(
             new RunWishes
             {
                 Sink = sink,
+                Recovery = RecoveryChecks.All,
                 Progress = fraction => bar.Draw(0, fraction, run.Label),
                 IsCancelled = () => shell.IsInterrupted,
             }

@@ -6,6 +6,7 @@ using Simulation.Experiments.Lab;
 using Simulation.Experiments.Layouts;
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
+using Simulation.Kernel;
 using Simulation.Kernel.Time;
 using Simulation.Language.Format;
 using Simulation.Language.Yaml;
@@ -202,7 +203,7 @@ internal sealed class RunFaultOptions
                 ),
             ],
             UnmetPreconditions = [.. run.UnmetPreconditions, .. keepsNone ? unknown : []],
-            Notes = [.. run.Notes, .. keepsNone ? [] : notes],
+            Warnings = [.. run.Warnings, .. RunWarning.All("dropped-expectation", keepsNone ? [] : notes)],
         };
     }
 

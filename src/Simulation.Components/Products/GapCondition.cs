@@ -23,18 +23,60 @@ internal sealed record GapCondition(
     /// <summary>Whether the gap leaves the metrics of events, replicas and stored data as they are.</summary>
     public bool AffectsOnlyWork { get; init; }
 
-    /// <summary>Whether the gap only explains stale reads, so that a run without interest in them omits it.</summary>
-    public bool IsOfStaleness { get; init; }
-
     /// <summary>Returns whether the gap bears on a workload that reaches the component, or null for all.</summary>
     public Func<WorkloadRun, bool>? Affects { get; init; }
 
     /// <summary>Returns when the real product would no longer differ, or null if it might to the end.</summary>
     public Func<ComponentRun, SimTime?> EndsAt { get; init; } = _ => null;
 
-    /// <summary>Returns a condition that is printed in the runs that meet it, and changes no verdict.</summary>
-    public static GapCondition Warning(string reason, string remedy, Func<ComponentRun, bool> isMet) =>
-        new(reason, remedy, GapClaims.Named, run => isMet(run) ? SimTime.Zero : null);
+    /// <summary>The name of a condition that is no gap of the model and changes no verdict, or null.</summary>
+    public string? Id { get; private init; }
+
+    /// <inheritdoc cref="ModelAssumption.Phrase"/>
+    public string? Phrase { get; private init; }
+
+    /// <summary>Returns a true statement about the design, which the runs that meet it print as a warning.</summary>
+    public static GapCondition Statement(
+        string id,
+        string reason,
+        string remedy,
+        Func<ComponentRun, bool> isMet
+    ) => When(reason, remedy, GapClaims.Named, isMet) with { Id = id };
+
+    /// <summary>
+    /// Returns something that depends on the user's setup or is not published. Runs state it in a phrase.
+    /// </summary>
+    public static GapCondition Assumed(
+        string id,
+        string phrase,
+        string reason,
+        string remedy,
+        Func<ComponentRun, bool> isMet
+    ) => Statement(id, reason, remedy, isMet) with { Phrase = phrase };
+
+    /// <summary>Returns a gap that a component reports with <see cref="RunNotes.Meet"/>.</summary>
+    public static GapCondition Reported(string reason, string remedy, GapClaims bearsOn) =>
+        new(reason, remedy, bearsOn, _ => null);
+
+    /// <summary>Returns a gap that bears on the whole of a run that meets it.</summary>
+    public static GapCondition When(
+        string reason,
+        string remedy,
+        GapClaims bearsOn,
+        Func<ComponentRun, bool> isMet
+    ) => new(reason, remedy, bearsOn, run => isMet(run) ? SimTime.Zero : null);
+
+    /// <summary>Returns a gap that bears on the period in which a run meets a circumstance.</summary>
+    public static GapCondition While(
+        string reason,
+        string remedy,
+        GapClaims bearsOn,
+        Circumstance circumstance
+    ) =>
+        new(reason, remedy, bearsOn, run => run.FirstTimeOf(circumstance))
+        {
+            EndsAt = run => run.TimesOf(circumstance)?.Last,
+        };
 }
 
 /// <summary>A class of expectations that a gap can invalidate.</summary>
@@ -48,6 +90,9 @@ internal enum GapClaims
 
     /// <summary>Claims that clients are served badly, such as an upper bound on availability.</summary>
     Outage,
+
+    /// <summary>All claims about how clients are served, because the real product may do better or worse.</summary>
+    Service,
 
     /// <summary>The consistency models under which a client's reads never go back in time.</summary>
     MonotonicReads,
@@ -105,9 +150,6 @@ internal sealed record ComponentRun
     public required IReadOnlyList<string> Regions { get; init; }
 
     public int RegionCount => Regions.Count;
-
-    /// <summary>Whether clients find the component through DNS or anycast.</summary>
-    public required bool IsBehindTrafficRouter { get; init; }
 
     public required SimTime End { get; init; }
 

@@ -95,8 +95,7 @@ internal enum FeatureSupport
 
 /// <summary>A feature of one product. The default is a feature that works like the generic one.</summary>
 /// <param name="Note">A few words on how the product's feature differs, or null.</param>
-/// <param name="IsTolerated">Whether released versions accept the missing feature, so that it only warns.</param>
-internal readonly record struct Feature(FeatureSupport Support, string? Note = null, bool IsTolerated = false)
+internal readonly record struct Feature(FeatureSupport Support, string? Note = null)
 {
     public bool IsPresent => Support == FeatureSupport.Present;
 

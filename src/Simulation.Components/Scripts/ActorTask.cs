@@ -105,8 +105,10 @@ internal sealed class ActorTask(
         RunNotes
             .Of(Run.World)
             .Add(
+                "unhandled-error",
                 $"Nothing awaited or caught the error at {Run.Plan.Script.Source.Describe(failure.Site)}, so any loop "
-                    + "around it ended. Catch the error, or use 'send' if no reply is needed."
+                    + "around it ended.",
+                "Catch the error, or use 'send' if no reply is needed."
             );
     }
 

@@ -14,8 +14,9 @@ internal readonly record struct CacheStepRules(bool OutwaitsRefusals, bool? Awai
     public static void CountUnawaited(World world) =>
         RunNotes
             .Of(world)
-            .Assume(
+            .State(
                 "await-fill",
+                "no wait for a cache's fill or delete",
                 "A cache did not answer a fill or delete within its timeout, and the request did not wait for "
                     + "it. If your code awaits them, it waits twice for a cache that is down: set 'await-fill: true' "
                     + "on the step."

@@ -64,6 +64,7 @@ internal sealed record DiskOptions
             RunNotes
                 .Of(device.World)
                 .Add(
+                    "shared-disk",
                     $"components that share a node set 'disk.{key}' to both {before} and {after}, and its one disk "
                         + $"uses {after}: write one value, or separate them with 'runs-on'"
                 );

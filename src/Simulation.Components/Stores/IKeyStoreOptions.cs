@@ -1,5 +1,6 @@
 using Simulation.Components.Products;
 using Simulation.Kernel.Quantities;
+using Simulation.Kernel.Randomness;
 
 namespace Simulation.Components.Stores;
 
@@ -20,6 +21,9 @@ internal interface IKeyStoreOptions
 
     /// <summary>The maximum rate at which a shard's replica starts requests, or null for no limit.</summary>
     Rate? Capacity => null;
+
+    /// <summary>The time that a request takes, or null if that is not set.</summary>
+    Distribution? ServiceTime => null;
 
     /// <summary>Which replicas can serve a script's scan.</summary>
     ScanSupport Scans { get; }

@@ -12,14 +12,14 @@ namespace Simulation.Components.Stores;
 internal sealed class StoreCpu(World world, string component, CpuPlan plan)
 {
     private const string OwnerPrefix = "cpu owner/";
-    private const string SharedCpu = "shared-cpu";
 
     private readonly OrderedDictionary<Node, ServerCpu> _servers = [];
     private readonly Dictionary<Node, string> _firstShardByNode = [];
-    private readonly HashSet<string> _reportedAssumptions = new(StringComparer.Ordinal);
 
     /// <summary>The CPU time that requests have demanded of each node's coordinator, less that of its shards.</summary>
     private readonly Dictionary<Node, SimDuration> _routingExcessByNode = [];
+
+    private bool _isShared;
 
     public string Component => component;
 
@@ -38,21 +38,27 @@ internal sealed class StoreCpu(World world, string component, CpuPlan plan)
         world.ProcessCreated += cpu.Attach;
         if (plan is { Written.Costs: not null, Product.Typical.Source: var source })
         {
-            cpu.Assume(
-                "typical-cpu",
-                $"'{component}' spends {plan.Read} of CPU on a read and {plan.Write} on a write. The typical costs "
-                    + $"are those of {source}, and give only an order of magnitude for values of up to 10 KB. "
-                    + "Set 'cpu.read' and 'cpu.write' to your own."
-            );
+            RunNotes
+                .Of(world)
+                .State(
+                    "typical-cpu",
+                    $"typical CPU costs for {component}",
+                    $"'{component}' spends {plan.Read} of CPU on a read and {plan.Write} on a write. The typical costs "
+                        + $"are those of {source}, and give only an order of magnitude for values of up to 10 KB. "
+                        + "Set 'cpu.read' and 'cpu.write' to your own."
+                );
         }
 
         if (plan is { Written.Route: null, Product.Route.Source: var benchmark })
         {
-            cpu.Assume(
-                "route-cpu",
-                $"The coordinator of '{component}' spends {plan.Route} of CPU on each statement. That is from "
-                    + $"{benchmark}, and gives only an order of magnitude. Set 'cpu.route' to your own."
-            );
+            RunNotes
+                .Of(world)
+                .State(
+                    "route-cpu",
+                    $"a typical CPU cost for the coordinator of {component}",
+                    $"The coordinator of '{component}' spends {plan.Route} of CPU on each statement. That is from "
+                        + $"{benchmark}, and gives only an order of magnitude. Set 'cpu.route' to your own."
+                );
         }
     }
 
@@ -75,18 +81,12 @@ internal sealed class StoreCpu(World world, string component, CpuPlan plan)
         }
     }
 
+    /// <summary>Records that the real product would be saturated sooner.</summary>
+    public void OnUnmodelledWork(GapCondition gap) => RunNotes.Of(world).Meet(component, gap, world.Loop.Now);
+
     /// <summary>Records that an admission limit has had an effect.</summary>
     public void OnRefused() =>
         CircumstanceLog.Of(world).Add(component, Circumstance.Overloaded, world.Loop.Now);
-
-    /// <summary>Reports an assumption of the run, at most once for each id.</summary>
-    public void Assume(string id, string reason)
-    {
-        if (_reportedAssumptions.Add(id))
-        {
-            RunNotes.Of(world).Assume(id, reason);
-        }
-    }
 
     private void Attach(Process process)
     {
@@ -106,14 +106,18 @@ internal sealed class StoreCpu(World world, string component, CpuPlan plan)
             && shard is not null
             && !_firstShardByNode.TryAdd(address.Node, shard)
             && _firstShardByNode[address.Node] != shard
+            && !_isShared
         )
         {
-            Assume(
-                SharedCpu,
-                $"Shards {_firstShardByNode[address.Node]} and {shard} of '{component}' share the CPU of "
-                    + $"{address.Node.Name}, so more shards add little capacity. For separate servers, provide "
-                    + "'replication.factor' nodes for each shard."
-            );
+            _isShared = true;
+            RunNotes
+                .Of(world)
+                .Assume(
+                    "shared-cpu",
+                    $"Shards {_firstShardByNode[address.Node]} and {shard} of '{component}' share the CPU of "
+                        + $"{address.Node.Name}, so more shards add little capacity. For separate servers, provide "
+                        + "'replication.factor' nodes for each shard."
+                );
         }
     }
 
@@ -141,8 +145,7 @@ internal sealed class StoreCpu(World world, string component, CpuPlan plan)
             Component = component,
             Node = node,
             Size = server.Threads,
-            Shard = () =>
-                _reportedAssumptions.Contains(SharedCpu) ? null : _firstShardByNode.GetValueOrDefault(node),
+            Shard = () => _isShared ? null : _firstShardByNode.GetValueOrDefault(node),
             IsDuplicate = MostlyRoutes,
         };
         world.Resources?.Add(resource);

@@ -5,7 +5,8 @@ using Simulation.Kernel.Time;
 namespace Simulation.Components.Stores;
 
 /// <summary>
-/// Warns when a replica gets work on which the real product spends far more CPU time than the model does. The
+/// Reports a gap when a replica is busy with work on which the real product spends far more CPU time than the model
+/// does. The
 /// measurements are in results/validation/throughput.md.
 /// </summary>
 internal sealed class UnmodelledCpu(StoreCpu store)
@@ -16,46 +17,52 @@ internal sealed class UnmodelledCpu(StoreCpu store)
     /// <summary>The writes in a window that make a key hot. A real hot key reached 15% of a core's rate.</summary>
     private const int HotKeyWrites = WindowWrites * 15 / 100;
 
+    private static readonly GapCondition HotKey = GapCondition.Reported(
+        "It has a hot key, and contention costs no CPU in the model. With 64 writers of one row, real "
+            + "PostgreSQL, MySQL and MongoDB reached only 15% to 26% of one core's usual write rate.",
+        "Spread the writes over more keys",
+        GapClaims.GoodService
+    );
+
     private readonly Dictionary<string, int> _writesByKey = new(StringComparer.Ordinal);
     private SimTime _windowEnd;
-    private bool _hasReportedLevel;
+    private int _operationCount;
+    private string? _extraCost;
+    private GapCondition? _levelGap;
 
     public void OnOperation(SimTime now, string key, bool isWrite, RequestConsistency? consistency = null)
     {
         ProductCpu product = store.Plan.Product;
-        if (
-            !_hasReportedLevel
-            && consistency is not null
-            && product.DescribeExtraCost(consistency, isWrite) is { } cost
-        )
-        {
-            _hasReportedLevel = true;
-            store.Assume(
-                "level-cpu",
-                $"The simulated capacity of '{store.Component}' may be too high. {cost}"
-            );
-        }
-
-        if (!isWrite || !product.HasRowContention)
-        {
-            return;
-        }
-
         if (now >= _windowEnd)
         {
             _writesByKey.Clear();
-            _windowEnd = now + (store.Plan.Write * WindowWrites);
+            (_windowEnd, _operationCount, _extraCost) = (now + (store.Plan.Write * WindowWrites), 0, null);
         }
 
-        int writes = _writesByKey[key] = _writesByKey.GetValueOrDefault(key) + 1;
-        if (writes == HotKeyWrites)
+        // An operation with an extra cost takes at most as long as two writes.
+        _extraCost ??= consistency is null ? null : product.DescribeExtraCost(consistency, isWrite);
+        SimDuration elapsed = store.Plan.Write * WindowWrites - (_windowEnd - now);
+        if (
+            ++_operationCount >= HotKeyWrites
+            && _extraCost is not null
+            && store.Plan.Write * (2 * _operationCount) >= elapsed * (store.Plan.Threads ?? 1)
+        )
         {
-            store.Assume(
-                "hot-key-cpu",
-                $"'{store.Component}' has a hot key, so its simulated capacity may be too high. Contention costs no "
-                    + "CPU in the model. With 64 writers of one row, real PostgreSQL, MySQL and MongoDB reached "
-                    + "only 15% to 26% of one core's usual write rate."
+            _levelGap ??= GapCondition.Reported(
+                $"Its capacity is an upper bound. {_extraCost}",
+                "Lower the load, or add threads",
+                GapClaims.GoodService
             );
+            store.OnUnmodelledWork(_levelGap);
+        }
+
+        if (
+            isWrite
+            && product.HasRowContention
+            && (_writesByKey[key] = _writesByKey.GetValueOrDefault(key) + 1) == HotKeyWrites
+        )
+        {
+            store.OnUnmodelledWork(HotKey);
         }
     }
 }

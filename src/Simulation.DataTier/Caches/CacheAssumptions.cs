@@ -1,4 +1,5 @@
 using Simulation.Components;
+using Simulation.Components.Products;
 using Simulation.Components.Stores;
 using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Networking;
@@ -14,6 +15,16 @@ namespace Simulation.DataTier.Caches;
 /// <param name="application">The process that runs the client code.</param>
 internal sealed class CacheAssumptions(CacheLayout layout, ProcessRef application)
 {
+    private static readonly GapCondition RelayGap = GapCondition.Reported(
+        "A caller that was cut off from a node of the cache reached it through another. A real client would "
+            + "miss, lose its deletes or remap the keys.",
+        "Call the cache from a script",
+        GapClaims.UpperBounds
+    ) with
+    {
+        Names = ["stale_reads", "staleness"],
+    };
+
     private bool _hasWarnedOfLevel;
 
     /// <summary>Counts a service's call that goes to the store without its cache node and without 'on-miss'.</summary>
@@ -21,11 +32,15 @@ internal sealed class CacheAssumptions(CacheLayout layout, ProcessRef applicatio
     {
         if (pending.Request.CacheAccess == CacheAccess.None && !pending.Client.Node.IsClient)
         {
-            Count(
-                "cache-fallback",
-                $"A call to '{layout.Name}' went to '{layout.Options.Of}' when the cache did not answer, even "
-                    + "without 'on-miss'. For code that fails instead, use a script."
-            );
+            RunNotes
+                .Of(application.World)
+                .State(
+                    "cache-fallback",
+                    $"calls go to {layout.Options.Of} if {layout.Name} does not answer",
+                    $"A call to '{layout.Name}' went to '{layout.Options.Of}' when the cache did not answer, even "
+                        + "without 'on-miss'. For code that fails instead, use a script."
+                )
+                .Count++;
         }
     }
 
@@ -69,11 +84,7 @@ internal sealed class CacheAssumptions(CacheLayout layout, ProcessRef applicatio
             && holders.Any(holder => network.Connects(application, holder))
         )
         {
-            Count(
-                "cache-relay",
-                $"A caller that was cut off from a node of '{layout.Name}' reached it through another. A real "
-                    + "client would miss, lose its deletes or remap the keys, so expect more stale reads."
-            );
+            RunNotes.Of(application.World).Meet(layout.Name, RelayGap, application.World.Loop.Now);
         }
     }
 
@@ -97,11 +108,11 @@ internal sealed class CacheAssumptions(CacheLayout layout, ProcessRef applicatio
             RunNotes
                 .Of(application.World)
                 .Add(
+                    "cached-read-level",
                     $"The {setting} applies only to the misses of '{layout.Name}', because a hit returns the "
-                        + "cached value. Send reads that must be fresh to the store."
+                        + "cached value.",
+                    "Send reads that must be fresh to the store."
                 );
         }
     }
-
-    private void Count(string id, string reason) => RunNotes.Of(application.World).Assume(id, reason).Count++;
 }

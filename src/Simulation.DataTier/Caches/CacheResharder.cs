@@ -20,7 +20,9 @@ internal sealed class CacheResharder(World world, CacheLayout layout, NodePool p
     {
         RunNotes
             .Of(World)
-            .Add(
+            .State(
+                "cache-list",
+                $"all callers of {ComponentName} switch to its new nodes at once",
                 $"All applications of '{ComponentName}' switch to a new list of cache nodes at once. A key's "
                     + "former node keeps its entry, gets no more invalidations for it, and still flushes its writes."
             );

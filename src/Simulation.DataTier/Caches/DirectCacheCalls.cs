@@ -34,6 +34,7 @@ internal sealed class DirectCacheCalls(
             RunNotes
                 .Of(context.Address.World)
                 .Add(
+                    "idle-key",
                     $"A script uses only the entries of '{layout.Name}', so '{setting}' does not apply to its calls."
                 );
         }

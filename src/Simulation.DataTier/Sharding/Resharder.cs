@@ -331,6 +331,7 @@ internal sealed class Resharder(
             RunNotes
                 .Of(deployment.World)
                 .Add(
+                    "buffer-pools",
                     $"The buffer pools of '{deployment.Name}' assume its initial ranges, although some have moved."
                 );
         }

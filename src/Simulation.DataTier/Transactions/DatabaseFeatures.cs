@@ -13,15 +13,7 @@ internal static class DatabaseFeatures
     public static IEnumerable<(string Key, string Message)> Validate(
         DatabaseOptions options,
         DatabasePlan plan
-    ) =>
-        FindMissing(options, plan)
-            .Where(one => !one.IsTolerated)
-            .Select(one => (one.Key, $"{one.Reason}: {one.Remedy}"));
-
-    public static IEnumerable<IgnoredOption> FindWarnings(DatabaseOptions options, DatabasePlan plan) =>
-        FindMissing(options, plan)
-            .Where(one => one.IsTolerated)
-            .Select(one => new IgnoredOption(one.Key, one.Reason, one.Remedy));
+    ) => FindMissing(options, plan).Select(one => (one.Key, $"{one.Reason}: {one.Remedy}"));
 
     /// <summary>Returns why the changes of a database cannot be captured even with a change log, or null.</summary>
     public static string? ExplainNoCapture(DatabaseOptions options) =>
@@ -34,14 +26,18 @@ internal static class DatabaseFeatures
             && (!level.IsRequirementForShards || options.Shards > 1 || deployment.PlannedChanges.Count > 0)
         )
         {
-            RunNotes.Of(deployment.World).Add($"'{deployment.Name}' runs at {level.Name}. {requirement}");
+            RunNotes
+                .Of(deployment.World)
+                .Add("isolation-requirement", $"'{deployment.Name}' runs at {level.Name}. {requirement}");
         }
 
         if (options is { ChangeLog: not null, Features.HasReplicationSlots: true })
         {
             RunNotes
                 .Of(deployment.World)
-                .Add(
+                .State(
+                    "replication-slot",
+                    $"the replication slot of {deployment.Name} survives a failover",
                     $"Change capture assumes that the replication slot of '{deployment.Name}' survives a failover."
                 );
         }
@@ -55,9 +51,7 @@ internal static class DatabaseFeatures
             options.ChangeLog is null ? null : CheckChangeLog(options, plan),
             options.Storage is null
                 ? null
-                : RunsAnyway(
-                    InProduct(options, "storage", "configurable disk storage", options.Features.Storage)
-                ),
+                : InProduct(options, "storage", "configurable disk storage", options.Features.Storage),
         ];
         return found.OfType<Missing>();
     }
@@ -70,8 +64,7 @@ internal static class DatabaseFeatures
                 : new(
                     ChangeLogKey,
                     $"the {plan.Store.Protocol.Name} protocol has no change log",
-                    "use raft or primary-backup",
-                    IsTolerated: true
+                    "use raft or primary-backup"
                 )
         );
 
@@ -88,20 +81,14 @@ internal static class DatabaseFeatures
             return inProtocol;
         }
 
-        // Released versions have indexes only on Raft.
-        return RunsAnyway(
-            missing with
-            {
-                IsTolerated =
-                    missing.IsTolerated && inProtocol is null && plan.Store.Protocol.SupportsMigration,
-                Remedy =
-                    features.TransactionalIndex.IsPresent
-                        ? "write 'kind: local', or add 'update: transactional'"
-                    : features.LocalIndex.IsPresent ? "write 'index: {kind: local}'"
-                    : features.AsyncIndex.IsPresent ? "write 'index: {kind: global}'"
-                    : missing.Remedy,
-            }
-        );
+        return missing with
+        {
+            Remedy =
+                features.TransactionalIndex.IsPresent ? "write 'kind: local', or add 'update: transactional'"
+                : features.LocalIndex.IsPresent ? "write 'index: {kind: local}'"
+                : features.AsyncIndex.IsPresent ? "write 'index: {kind: global}'"
+                : missing.Remedy,
+        };
     }
 
     private static Missing? CheckIndexProtocol(
@@ -124,8 +111,7 @@ internal static class DatabaseFeatures
             { Primary: null } when !plan.Abilities.HasFlag(StoreAbilities.Queries) => new(
                 "index",
                 $"this index is not modelled for shards of the {plan.Store.Protocol.Name} protocol",
-                "use raft, or primary-backup with 'kind: local'",
-                plan.HasImpliedProtocol
+                "use raft, or primary-backup with 'kind: local'"
             ),
             _ => null,
         };
@@ -137,17 +123,11 @@ internal static class DatabaseFeatures
             feature.Support == FeatureSupport.Lacking
                 ? $"{product} has no {name}"
                 : $"simlab does not model the {name} of {product}";
-        return feature.IsPresent ? null : new(key, reason, $"remove '{key}'", feature.IsTolerated);
+        return feature.IsPresent
+            ? null
+            : new(key, reason, $"remove '{key}', or remove 'product' to run the generic database");
     }
 
-    private static Missing? RunsAnyway(Missing? missing) =>
-        missing is { IsTolerated: true }
-            ? missing with
-            {
-                Reason = $"{missing.Reason}, so the generic model runs",
-            }
-            : missing;
-
-    /// <summary>A feature that is requested but missing. If it is tolerated, the scenario still loads.</summary>
-    private sealed record Missing(string Key, string Reason, string Remedy, bool IsTolerated = false);
+    /// <summary>A feature that is requested but missing.</summary>
+    private sealed record Missing(string Key, string Reason, string Remedy);
 }

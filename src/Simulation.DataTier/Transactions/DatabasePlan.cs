@@ -51,13 +51,6 @@ internal sealed record DatabasePlan(
         Shape is DatabaseShape.PrimaryKeys or DatabaseShape.PrimaryTransactions
         || Store.Written.Product?.Model is { IsOneGroup: true };
 
-    /// <summary>
-    /// Whether a mode alone selects the shards' protocol. Released versions accept Raft's features on such
-    /// shards, so a missing ability is only a warning.
-    /// </summary>
-    public bool HasImpliedProtocol =>
-        Shape == DatabaseShape.ShardedKeys && Requested.Written is { Protocol: null, Consistency: null };
-
     /// <summary>Whether the shard map has its Raft group even in a run that requests no change.</summary>
     public bool AlwaysReplicatesMap =>
         Shape == DatabaseShape.ShardedKeys && Store.Protocol.SupportsMigration && !IsSingleGroup;
@@ -101,9 +94,6 @@ internal sealed record DatabasePlan(
         );
         return new(shape, store with { Changes = changes }, requested, abilities);
     }
-
-    /// <summary>Returns whether a scenario that needs an ability loads, possibly with a warning.</summary>
-    public bool Accepts(StoreAbilities ability) => Abilities.HasFlag(ability) || HasImpliedProtocol;
 
     /// <summary>Returns <see cref="Store"/>, restricted to the database's nodes.</summary>
     public StorePlan StoreOn(IEnumerable<Node> nodes) =>

@@ -25,26 +25,17 @@ internal static class IgnoredDatabaseOptions
             yield break;
         }
 
-        string mechanism = options.Level.Reads switch
-        {
-            ReadRule.Snapshot => "in which the first committer wins",
-            ReadRule.Validated => "which validates reads at commit",
-            ReadRule.Committed or ReadRule.Uncommitted => "which locks only writes",
-            _ => "which locks reads and writes",
-        };
         (string key, string value, string advice) =
             options.Concurrency == ConcurrencyControl.Optimistic
                 ? ("concurrency", "optimistic", "remove 'concurrency'")
                 : (
                     "isolation",
                     level,
-                    options.Rules is { } rules ? $"use {rules.Choices}" : "remove 'isolation'"
+                    options.Rules is { } rules
+                        ? $"use {rules.Choices}"
+                        : "remove 'product' to run the generic database"
                 );
-        yield return new(
-            key,
-            $"{options.Product} has no '{key}: {value}', so simlab runs its generic protocol, {mechanism}",
-            advice
-        );
+        yield return new(key, $"{options.Product} has no '{key}: {value}'", advice);
     }
 
     private static IEnumerable<IgnoredOption> OfPlan(DatabaseOptions options)
@@ -55,7 +46,7 @@ internal static class IgnoredDatabaseOptions
         IgnoredOption Ignored(string key, string value) =>
             new(
                 key,
-                $"'{key}: {value}' is ignored, because '{selector}' selects the {running.Name} protocol",
+                $"'{key}: {value}' does not apply, because '{selector}' selects the {running.Name} protocol",
                 $"remove '{key}' or '{selector}'"
             );
 
@@ -72,25 +63,7 @@ internal static class IgnoredDatabaseOptions
             yield return Ignored("replication.consistency", level);
         }
 
-        if (
-            options.Partition.IsAutomatic
-            && !OneGroupDatabase.IsThrottled(options)
-            && !plan.Abilities.HasFlag(StoreAbilities.Resharding)
-        )
-        {
-            yield return new(
-                "partition.automatic",
-                "'partition.automatic' has no effect, because "
-                    + DatabaseResharding.FindRefusal(options, plan.Shape, plan.Store)?.Reason,
-                $"remove 'partition.automatic' or '{selector}'"
-            );
-        }
-
-        foreach (
-            IgnoredOption other in DatabaseFeatures
-                .FindWarnings(options, plan)
-                .Concat(plan.Store.FindIgnoredFactor())
-        )
+        foreach (IgnoredOption other in plan.Store.FindIgnoredFactor())
         {
             yield return other;
         }

@@ -89,7 +89,7 @@ internal static class OneGroupDatabase
         return keys.Where(one => one.IsGiven)
             .Select(one => new IgnoredOption(
                 one.Key,
-                $"'{one.Key}' is ignored, because {options.Product} {one.Reason}",
+                $"'{one.Key}' has no effect, because {options.Product} {one.Reason}",
                 "remove it"
             ));
     }

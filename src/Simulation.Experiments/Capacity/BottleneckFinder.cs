@@ -30,6 +30,11 @@ internal static class BottleneckFinder
                 .ThenByDescending(QueueGrowth.Grows)
                 .ThenByDescending(resource => resource.Queue.Last),
         ];
+        if (run.LostComponents is [var lost, ..] && !saturated.Exists(one => one.OwnUtilization >= Saturated))
+        {
+            return new Bottleneck($"{lost}, which has no replica left", lost, Resource: null);
+        }
+
         double inFlight = run.Workloads.Sum(workload => workload.InFlight.Mean);
         List<ResourceLoad> locks =
         [

@@ -22,6 +22,9 @@ internal sealed record LoadedScenario(
     Func<bool, string> Problems
 )
 {
+    /// <summary>The runs of the seeds that follow the first if the user named none, by seed.</summary>
+    public IReadOnlyList<PlannedRun> FurtherRuns { get; init; } = [];
+
     /// <summary>All errors and warnings.</summary>
     public IReadOnlyList<Problem> Found { get; init; } = [];
 
@@ -90,6 +93,9 @@ internal sealed record RunWishes
     /// <summary>The faults to test by repeating the run without them.</summary>
     internal BlameScope Blame { get; init; }
 
+    /// <summary>The bounds on the RTO that a longer run decides.</summary>
+    internal RecoveryChecks Recovery { get; init; }
+
     /// <summary>Whether to record the abstract states of replicas, even without a swarm.</summary>
     internal bool RecordsStates { get; init; }
 
@@ -127,4 +133,16 @@ internal sealed record RunWishes
 
     /// <summary>Whether a run with applications skips its repeat in a second process.</summary>
     internal bool SkipsRepeat { get; init; }
+}
+
+/// <summary>The upper bounds on the RTO that a longer repeat decides.</summary>
+internal enum RecoveryChecks
+{
+    None,
+
+    /// <summary>Those whose RTO is only a lower bound.</summary>
+    Undecided,
+
+    /// <summary>Those, and the ones that pass.</summary>
+    All,
 }

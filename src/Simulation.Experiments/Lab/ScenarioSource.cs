@@ -41,6 +41,9 @@ internal sealed record ScenarioSource
     /// <summary>Whether to add random faults even if the scenario has no <c>swarm:</c> section.</summary>
     public bool IsSwarm { get; init; }
 
+    /// <inheritdoc cref="LoadOptions.IsDerived"/>
+    public bool IsDerived { get; init; }
+
     /// <summary>Whether simlab stored the scenario with a run.</summary>
     public bool IsStored
     {
@@ -98,6 +101,7 @@ internal sealed record ScenarioSource
             Seed = Seed,
             IsSwarm = IsSwarm,
             IsStored = IsStored,
+            IsDerived = IsDerived,
             Mutations = Mutations,
             IsLargeMeant = IsLargeMeant,
             Extensions = Extensions,

@@ -26,7 +26,35 @@ internal static class SeedSeries
     /// <summary>The maximum number of seeds of any command but <c>sweep</c>.</summary>
     public const int CountMax = 10_000;
 
+    /// <summary>The number of seeds on which a verdict rests if the user names none.</summary>
+    public const int DefaultCount = 5;
+
     private const int UnconfirmedRunsMax = 256;
+
+    /// <summary>
+    /// Adds the <see cref="LoadedScenario.FurtherRuns"/>. If a seed is invalid, returns its problems.
+    /// </summary>
+    public static LoadedScenario WithFurtherSeeds(
+        ILaboratory laboratory,
+        ScenarioSource source,
+        LoadedScenario scenario
+    )
+    {
+        if (scenario.Runs is not [{ Scenario.HasWrittenSeed: false }, ..])
+        {
+            return scenario;
+        }
+
+        ulong[] seeds = [.. new SeedChoice(null, DefaultCount).SeedsFor(scenario).Skip(1)];
+        PlannedRun?[] runs = [.. seeds.SelectMany(seed => scenario.Runs.Select(run => run.Under(seed)))];
+        LoadedScenario further = Array.Exists(runs, run => run is null)
+            ? Load(laboratory, source, seeds)
+            : scenario with
+            {
+                Runs = runs!,
+            };
+        return further.ProblemCount > 0 ? further : scenario with { FurtherRuns = further.Runs };
+    }
 
     /// <summary>Loads the scenario under consecutive seeds, or as written if the choice is null.</summary>
     /// <exception cref="CommandFailure">There are more than 256 runs, and the user did not confirm that.</exception>

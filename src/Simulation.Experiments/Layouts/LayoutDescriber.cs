@@ -133,7 +133,7 @@ internal sealed class LayoutDescriber(Survivor survivor, TrialPlan plan, LayoutR
         }
 
         string? reason =
-            size.Total == Tier.SurvivingSizeMin && !size.Tier.IsFixed ? "is lost with its place"
+            size.Total == Tier.SurvivingSizeMin && !size.Tier.IsFixed ? "fails when its own place does"
             : size.Tier.IsScalable && size.Total == size.Tier.Minimum && size.Total > 1
                 ? $"has too few nodes for the {size.Total} instances that its settings ask for"
             : null;

@@ -4,6 +4,7 @@ using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
 using Simulation.Experiments.Variations;
+using Simulation.Kernel.Topologies;
 using Simulation.Language.Format;
 using Simulation.Reports;
 using Simulation.Reports.Designs;
@@ -105,18 +106,14 @@ internal sealed class Survival(
         WorkloadOptions? workload = cell.Workloads.FirstOrDefault(one =>
             one.Name == member.Name && !one.IsJob()
         );
-        if (member.Role != MemberRole.Clients || workload is null)
+        if (member.Role != MemberRole.Clients || workload is not { Rate: null })
         {
             return member;
         }
 
-        double[] rates = workload.Rate is { } written
-            ? [written.PerSecond, .. workload.Stages.Select(one => one.To.PerSecond)]
-            : [];
-        WorkloadRate rate = rates is []
-            ? new(null, SurveySchedule.RateOf(cell, workload))
-            : new(rates.Min(), rates.Max());
-        return rate.AddTo(member);
+        string most = Figures.Approximate(SurveySchedule.RateOf(cell, workload), digits: 2);
+        var rate = SetupFact.Text(FactTopic.Size, "rate", $"{most}/s", "a rate of up to ");
+        return member with { Facts = [new(rate, FactSource.Written), .. member.Facts] };
     }
 
     /// <summary>

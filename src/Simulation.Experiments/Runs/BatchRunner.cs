@@ -31,6 +31,17 @@ internal sealed class BatchRunner(StopRule stop)
                 Environment.ProcessorCount
             );
 
+    /// <summary>
+    /// The number of runs that fit into memory, if each needs as much as this process has taken so far.
+    /// </summary>
+    public static int JobsThatFit =>
+        (int)
+            Math.Clamp(
+                GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / Math.Max(1, Environment.WorkingSet) - 1,
+                1,
+                int.MaxValue
+            );
+
     /// <summary>The rule that stops the runs, and gives the reason.</summary>
     public StopRule Stop => stop;
 
@@ -70,8 +81,10 @@ internal sealed class BatchRunner(StopRule stop)
     }
 
     /// <summary>Executes a batch. An exception cancels all later runs, but earlier ones still finish.</summary>
+    /// <param name="items">The runs. They start in this order.</param>
+    /// <param name="jobsMax">A limit on <see cref="Jobs"/> for this batch.</param>
     /// <returns>The exception of the first run in plan order that threw one, or null.</returns>
-    public ExceptionDispatchInfo? Execute(IReadOnlyList<BatchItem> items)
+    public ExceptionDispatchInfo? Execute(IReadOnlyList<BatchItem> items, int jobsMax = int.MaxValue)
     {
         stop.DelayExit();
         _plannedCount += items.Count;
@@ -106,7 +119,7 @@ internal sealed class BatchRunner(StopRule stop)
         }
 
         new ParallelRunner([.. items.Select(item => item.Run.Isolation)], ExecuteOne).Run(
-            CanUseThreads ? Jobs : 1
+            CanUseThreads ? Math.Min(Jobs, jobsMax) : 1
         );
         EndProgress();
         return Array.Find(failures, failure => failure is not null);

@@ -52,6 +52,7 @@ internal sealed class DerivedRuns(BatchRunner runner, ILaboratory laboratory, Sc
             Seed = null,
             Sets = [],
             ParamsPath = null,
+            IsDerived = true,
             IsSwarm = false,
             Mutations = [],
         };

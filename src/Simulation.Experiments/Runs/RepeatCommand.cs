@@ -18,7 +18,9 @@ internal static class RepeatCommand
         string[] overrides = [.. source.Sets, .. cell.Select(value => $"{value.Key}={value.Value}")];
         IReadOnlyList<PlannedRun> pinned = laboratory.Load(source with { Sets = overrides }).Runs;
 
-        bool hasSeed = source.Seed is not null || pinned.Any(run => run.Seed != seed);
+        bool hasSeed =
+            source.Seed is not null
+            || pinned.Any(run => run.Seed != seed || run.Scenario is { HasWrittenSeed: false });
         return ArgumentsOf(
             source with
             {

@@ -30,7 +30,8 @@ internal sealed class ScenarioRuns(BatchRunner runner, RunSettings settings)
                 works.Add(new ScenarioWork(runner.Stop, settings, scenario, works.Count));
             }
 
-            bug = runner.Execute([.. works.SelectMany(work => work.Items)]);
+            runner.ExpectedCount += scenarios.Sum(one => one.Runs.Count + one.FurtherRuns.Count);
+            bug = runner.Execute([.. works.SelectMany(work => work.Items)]) ?? JudgeFurtherSeeds(works);
         }
         catch
         {
@@ -43,6 +44,40 @@ internal sealed class ScenarioRuns(BatchRunner runner, RunSettings settings)
         }
 
         return report(Complete(works, bug));
+    }
+
+    /// <summary>
+    /// Runs the further seeds. If one of them is to be shown, its complete runs replace the first seed's.
+    /// </summary>
+    private ExceptionDispatchInfo? JudgeFurtherSeeds(List<ScenarioWork> works)
+    {
+        BatchItem[] further = [.. works.SelectMany(work => work.Further.ItemsAfter(work.Results))];
+        ExceptionDispatchInfo? bug = further is [] ? null : runner.Execute(further, BatchRunner.JobsThatFit);
+        for (int index = 0; index < works.Count && bug is null && !settings.IsVerdictOnly; index++)
+        {
+            if (works[index].Further.FindOtherShown() is { } shown)
+            {
+                ScenarioWork repeat = new(
+                    runner.Stop,
+                    settings with
+                    {
+                        IsFailFast = false,
+                    },
+                    shown,
+                    works.Count + index,
+                    works[index]
+                );
+                bug = runner.Execute([.. repeat.Items]);
+                if (repeat.Results.Count == shown.Runs.Count)
+                {
+                    (works[index], repeat) = (repeat, works[index]);
+                }
+
+                repeat.Discard();
+            }
+        }
+
+        return bug;
     }
 
     private static List<CompletedScenario> Complete(List<ScenarioWork> works, ExceptionDispatchInfo? bug)

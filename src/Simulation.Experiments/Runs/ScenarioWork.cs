@@ -35,11 +35,19 @@ internal sealed class ScenarioWork
     /// <param name="stop">The rule that stops the runs.</param>
     /// <param name="settings">What to store, and when to give up.</param>
     /// <param name="scenario">The scenario to run.</param>
-    /// <param name="number">The index of the scenario among those of the command.</param>
+    /// <param name="number">A number that no other work of the command has.</param>
+    /// <param name="earlier">The work of the scenario's first seed if this one replaces it, or null.</param>
     /// <exception cref="CommandFailure">The folder cannot be created.</exception>
-    public ScenarioWork(StopRule stop, RunSettings settings, LoadedScenario scenario, int number)
+    public ScenarioWork(
+        StopRule stop,
+        RunSettings settings,
+        LoadedScenario scenario,
+        int number,
+        ScenarioWork? earlier = null
+    )
     {
         (_stop, _settings, _scenario) = (stop, settings, scenario);
+        (Further, _startedAt) = (earlier?.Further ?? new(scenario, settings), earlier?._startedAt);
         _outcomes = new RunOutcome?[scenario.Runs.Count];
         _remainingRuns = _outcomes.Length;
         _folder = settings.ResultsRoot is { } root
@@ -59,6 +67,14 @@ internal sealed class ScenarioWork
                 }
         );
 
+    public FurtherSeeds Further { get; }
+
+    /// <summary>The results of the finished <see cref="Items"/>.</summary>
+    public List<RunResult> Results => [.. Outcomes.Select(run => run.Result).OfType<RunResult>()];
+
+    private List<RunOutcome> Outcomes =>
+        [.. _outcomes.Where((_, index) => _scenarioCutoff.Includes(index)).OfType<RunOutcome>()];
+
     private IReadOnlyList<PlannedRun> Runs => _scenario.Runs;
 
     /// <summary>Executes a run and writes its files. Errors are reported by <see cref="Complete"/>.</summary>
@@ -74,11 +90,7 @@ internal sealed class ScenarioWork
         {
             outcome.Result = Run(index, context, outcome);
             context.Options.Progress?.Invoke(JudgedShare);
-            if (
-                _settings.IsFailFast
-                && outcome.Result is { } result
-                && Verdicts.Exit([result]) != ExitCode.Held
-            )
+            if (_settings.IsFailFast && outcome.Result is { } result && CannotPass(result))
             {
                 _scenarioCutoff.StopAfter(index);
             }
@@ -96,7 +108,7 @@ internal sealed class ScenarioWork
             throw;
         }
 
-        if (Interlocked.Decrement(ref _remainingRuns) == 0)
+        if (Interlocked.Decrement(ref _remainingRuns) == 0 && _scenario.FurtherRuns.Count == 0)
         {
             Complete();
         }
@@ -131,6 +143,13 @@ internal sealed class ScenarioWork
         }
     }
 
+    private bool CannotPass(RunResult run) =>
+        (
+            Runs.All(one => one.Seed == run.Seed) && _scenario.FurtherRuns.Count == 0
+                ? Verdicts.Exit([run])
+                : SeedVerdicts.BestExit(run)
+        ) != ExitCode.Held;
+
     private RunResult? Run(int index, RunContext context, RunOutcome outcome)
     {
         PlannedRun run = Runs[index];
@@ -142,6 +161,7 @@ internal sealed class ScenarioWork
             RecordsCauses = !_settings.IsVerdictOnly,
             IsStored = !_settings.IsVerdictOnly,
             Blame = _settings.Blame,
+            Recovery = RecoveryChecks.All,
         };
         EventsKept events = _settings.Storage.EventsOf(run);
         if (_folder is null || events == EventsKept.None)
@@ -209,22 +229,23 @@ internal sealed class ScenarioWork
     {
         RetryAfterFullDisk();
         TimeSpan startedAt = _startedAt ?? _stop.Elapsed;
-        List<RunOutcome> outcome =
-        [
-            .. _outcomes.Where((_, index) => _scenarioCutoff.Includes(index)).OfType<RunOutcome>(),
-        ];
-        Exception? failure = outcome.Find(run => run.Failure is not null)?.Failure;
-        List<RunResult> results = [.. outcome.Select(run => run.Result).OfType<RunResult>()];
+        (List<RunOutcome> outcome, List<RunResult> results) = (Outcomes, Results);
+        Exception? failure = outcome.Find(run => run.Failure is not null)?.Failure ?? Further.Failure;
+        int planned = Runs.Count + Further.PlannedCount;
         if (results.Count == 0)
         {
-            return new CompletedScenario(null, null, _stop.Exit, Runs.Count, _stop.Elapsed - startedAt)
+            return new CompletedScenario(null, null, _stop.Exit, planned, _stop.Elapsed - startedAt)
             {
                 Failure = failure,
             };
         }
 
-        bool hasFailedFast = _settings.IsFailFast && Verdicts.Exit(results) != ExitCode.Held;
-        Report report = new(results) { MissingRuns = hasFailedFast ? 0 : Runs.Count - results.Count };
+        RunResult[] others = Further.Except(Runs[0].Seed);
+        bool hasFailedFast = _settings.IsFailFast && results.Exists(CannotPass);
+        Report report = new(results, others)
+        {
+            MissingRuns = hasFailedFast ? 0 : planned - results.Count - others.Length,
+        };
         string? path = null;
         try
         {
@@ -253,11 +274,11 @@ internal sealed class ScenarioWork
             : _stop.Exit;
         return new CompletedScenario(
             path is null
-                ? new Report(results) { IsStored = false, MissingRuns = report.MissingRuns }
+                ? new Report(results, others) { IsStored = false, MissingRuns = report.MissingRuns }
                 : report,
             path,
             exit,
-            Runs.Count,
+            planned,
             _stop.Elapsed - startedAt
         )
         {
@@ -285,7 +306,12 @@ internal sealed class ScenarioWork
         : Runs.Count == 1 ? WriteToResults(() => _folder.Complete(report, meta))
         : kept.Count == 0 ? null
         : WriteToResults(() =>
-            _folder.Complete(kept, meta, report.MissingRuns + report.Runs.Count - kept.Count)
+            _folder.Complete(
+                kept,
+                meta,
+                report.MissingRuns + report.StoredRuns.Count - kept.Count,
+                report.OtherSeeds
+            )
         );
 
     private JsonMap BuildMetadata(TimeSpan startedAt) =>

@@ -191,12 +191,7 @@ internal sealed record FaultMeasurement(
             .SelectMany(node => node.Components);
 
     private static string[] DifferencesIn(RunResult run) =>
-        [
-            .. run.Assumptions.Where(one => one.IsOfOtherRegion).Select(one => one.Reason),
-            .. run
-                .Gaps.Where(gap => gap is { IsOnlyWarning: true, IsQuiet: false })
-                .Select(gap => gap.Because),
-        ];
+        [.. run.Assumptions.Where(one => one.IsOfOtherRegion).Select(one => one.Reason)];
 
     /// <summary>Leaves out the steps that start after the window, which may be running when the run ends.</summary>
     private static LostWork? LostWorkOf(RunResult run, SurveySchedule schedule)

@@ -25,7 +25,7 @@ internal sealed class DesignRuns
     public const int BatchSize = 16;
 
     /// <summary>The number of seeds that are run as written in addition to those of the file.</summary>
-    public const int NewSeedCount = 4;
+    public const int NewSeedCount = SeedSeries.DefaultCount - 1;
     private const long EventsMin = 100_000;
     private const int CandidateBudgetFactor = 20;
     private const int TrialBudgetFactor = 100;
@@ -33,6 +33,7 @@ internal sealed class DesignRuns
     private readonly ILaboratory _laboratory;
     private readonly ScenarioSource _source;
     private readonly BatchRunner _runner;
+    private readonly ulong[] _writtenSeeds;
     private readonly BoundedRuns _candidateRuns;
     private readonly IReadOnlyList<Problem> _warnings;
     private readonly Dictionary<(string Key, ulong Seed), Attempt> _attempts = [];
@@ -45,17 +46,23 @@ internal sealed class DesignRuns
         ILaboratory laboratory,
         ScenarioSource source,
         BatchRunner runner,
-        IReadOnlyList<PlannedRun> planned
+        IReadOnlyList<PlannedRun> planned,
+        IEnumerable<ulong>? furtherSeeds = null
     )
     {
+        _writtenSeeds = [.. planned.Select(one => one.Seed)];
         (_laboratory, _runner, Original) = (laboratory, runner, planned[0]);
         Metrics = WatchedMetric.Of(Original.Scenario!);
         _source = source with { Metrics = [.. Metrics.Select(one => one.Request)] };
         _warnings = Load(Candidate.AsWritten, Original.Seed).Found;
+        RunResult[] results = RunAsWritten([.. _writtenSeeds, .. furtherSeeds ?? []]);
+        ulong shown = SeedVerdicts.ChooseShown(results);
         Written =
         [
-            .. RunAsWritten(planned.Select(one => one.Seed))
-                .OrderBy(one => (one.Exit == ExitCode.Held, one.Exit == ExitCode.Unknown)),
+            .. SeedVerdicts
+                .Combine(results)
+                .OrderBy(one => one.Seed != shown)
+                .Select(one => new RunSummary(one)),
         ];
         long events = Math.Max(Written[0].EventCount, EventsMin);
         _candidateRuns = new(runner, events * CandidateBudgetFactor);
@@ -83,7 +90,8 @@ internal sealed class DesignRuns
     }
 
     /// <summary>Runs the design as written with the seeds that follow those of the file.</summary>
-    public void AddNewSeeds() => Written = [.. Written, .. RunAsWritten(NewSeeds(NewSeedCount))];
+    public void AddNewSeeds() =>
+        Written = [.. Written, .. RunAsWritten(NewSeeds(NewSeedCount)).Select(one => new RunSummary(one))];
 
     /// <summary>Returns the run of a valid candidate, by default with the seed of the search.</summary>
     public PlannedRun Plan(Candidate candidate, ulong? seed = null) =>
@@ -213,7 +221,7 @@ internal sealed class DesignRuns
             DerivedOutcome<RunSummary>[] outcomes = _candidateRuns.Run(
                 valid.ConvertAll(one => one.Run),
                 (_, result) => new RunSummary(result),
-                (_, options) => options with { NamesObserved = hasHeadlines }
+                (index, options) => WishesFor(valid[index].Run, options, hasHeadlines)
             );
             foreach (
                 ((Candidate candidate, PlannedRun run), DerivedOutcome<RunSummary> outcome) in valid.Zip(
@@ -233,14 +241,28 @@ internal sealed class DesignRuns
             ? throw new OperationCanceledException()
             : _laboratory.Load(SourceOf(candidate) with { Seed = seed });
 
-    private IEnumerable<RunSummary> RunAsWritten(IEnumerable<ulong> seeds) =>
-        new BoundedRuns(_runner, long.MaxValue)
-            .Run(
-                [.. seeds.SelectMany(seed => Load(Candidate.AsWritten, seed).Runs.Take(1))],
-                (_, result) => new RunSummary(result),
-                (_, options) => options with { NamesObserved = true }
-            )
-            .Select(one => one.Value!);
+    private RunResult[] RunAsWritten(IEnumerable<ulong> seeds)
+    {
+        PlannedRun[] runs = [.. seeds.SelectMany(seed => Load(Candidate.AsWritten, seed).Runs.Take(1))];
+        return
+        [
+            .. new BoundedRuns(_runner, long.MaxValue)
+                .Run(
+                    runs,
+                    (_, result) => result,
+                    (index, options) => WishesFor(runs[index], options, hasHeadlines: true)
+                )
+                .Select(one => one.Value!),
+        ];
+    }
+
+    /// <summary>Judges an RTO as <c>run</c> does, which would otherwise fail an answer.</summary>
+    private RunWishes WishesFor(PlannedRun run, RunWishes options, bool hasHeadlines) =>
+        options with
+        {
+            NamesObserved = hasHeadlines,
+            Recovery = _writtenSeeds.Contains(run.Seed) ? RecoveryChecks.All : RecoveryChecks.Undecided,
+        };
 
     /// <summary>Returns why a candidate is invalid, such as an error or a new warning, or null.</summary>
     private string? FindProblem(LoadedScenario loaded, ulong seed)

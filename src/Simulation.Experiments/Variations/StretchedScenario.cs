@@ -30,6 +30,9 @@ internal sealed class StretchedScenario(PlannedRun planned)
 
     public IEnumerable<SimDuration> FaultLengths => Lasting.Select(one => one.Length ?? EndOf(one) - one.At);
 
+    /// <summary>Whether some workload sends requests until the run ends.</summary>
+    public bool IsLoadedToTheEnd => _cell.Workloads.Any(one => !one.IsJob() && EndOf(one) == _cell.End);
+
     /// <summary>The faults that end after a written duration.</summary>
     public IEnumerable<PlannedFault> Ending => Lasting.Where(one => one.Length is not null);
 

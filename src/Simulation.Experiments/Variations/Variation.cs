@@ -35,7 +35,10 @@ internal sealed class Variation(ILaboratory laboratory, ScenarioSource source, B
             chosen.Seeds.Count + DesignRuns.NewSeedCount + Math.Min(controls.Count, RunsMax);
         try
         {
-            DesignRuns runs = new(laboratory, chosen.Source, runner, chosen.Seeds);
+            IEnumerable<ulong> further = chosen.Cell.HasWrittenSeed
+                ? []
+                : Enumerable.Sequence(chosen.Cell.Seed + 1, chosen.Cell.Seed + DesignRuns.NewSeedCount, 1UL);
+            DesignRuns runs = new(laboratory, chosen.Source, runner, chosen.Seeds, further);
             RunSummary written = runs.Written[0];
             design = design with
             {
@@ -51,7 +54,11 @@ internal sealed class Variation(ILaboratory laboratory, ScenarioSource source, B
             Candidate[] layouts = written.Exit == ExitCode.Held ? [] : LayoutMoves.Of(chosen.Cell);
             runner.ExpectedCount +=
                 written.Exit == ExitCode.Held ? 0 : ExpectedSearchRuns(controls, layouts.Length);
-            runs.AddNewSeeds();
+            if (chosen.Cell.HasWrittenSeed)
+            {
+                runs.AddNewSeeds();
+            }
+
             design = design with
             {
                 DissentingSeeds =

@@ -23,9 +23,6 @@ public sealed record FaultKind(string Name, string Summary, Type OptionsType, Fu
     /// <summary>Whether the fault acts on the records of a simulated store, which a real server lacks.</summary>
     internal bool NeedsRecords { get; init; }
 
-    /// <summary>The protocol that a target without the ability must name to load, or null for any.</summary>
-    internal string? ToleratedProtocol { get; init; }
-
     /// <summary>The options that apply only to targets that are not of <see cref="ComponentKind"/>.</summary>
     internal IReadOnlyList<string> KeysOfOtherKinds { get; init; } = [];
 

@@ -18,6 +18,9 @@ internal sealed class ModelAssumption(string id, string reason, string? componen
 
     public string? Component => component;
 
+    /// <summary>The words with which the setup states the assumption, or null if it is a warning.</summary>
+    public string? Phrase { get; set; }
+
     /// <summary>
     /// The number of times that the assumption decided what happened, or zero if that is not counted.
     /// </summary>

@@ -145,6 +145,10 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
             _ => setting.Type == SettingType.Places ? [value] : [],
         };
 
+    /// <summary>Returns the parts of an expansion that no key shows.</summary>
+    private static (CommitOrder?, object?, bool) RulesOf(ProductExpansion expansion) =>
+        (expansion.Order, expansion.ProtocolRules, expansion.ClientsFailOver);
+
     /// <summary>Returns a warning if a setting that is not at its default changes no key of the component.</summary>
     private static Problem? CheckEffect(
         YamlEntry entry,
@@ -158,11 +162,7 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
         if (
             IsDefault(entry.Value, product.SettingOf(entry)!)
             || product.Model.Validate(product.ValuesOf(without)).Any()
-            || product.ExpansionOf(component).Order != product.ExpansionOf(without).Order
-            || !Equals(
-                product.ExpansionOf(component).ProtocolRules,
-                product.ExpansionOf(without).ProtocolRules
-            )
+            || !RulesOf(product.ExpansionOf(component)).Equals(RulesOf(product.ExpansionOf(without)))
         )
         {
             return null;

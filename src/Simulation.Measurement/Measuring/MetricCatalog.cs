@@ -118,6 +118,7 @@ internal static class MetricCatalog
             new(Subjects.Service, Better.Lower, Basis.Fractions),
             OperationMeasurement.ErrorRate
         ),
+        FailedWrites.Metric,
         MetricDefinition.BuiltIn(
             "false_pages",
             [],

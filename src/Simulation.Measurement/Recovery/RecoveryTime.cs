@@ -9,7 +9,9 @@ namespace Simulation.Measurement.Recovery;
 /// <param name="End">When it was over, or <see cref="SimTime.MaxValue"/>.</param>
 internal readonly record struct Strike(SimTime Start, SimTime End);
 
-/// <summary>Finds the instant at which clients were served again after a fault.</summary>
+/// <summary>
+/// Finds the instant at which clients were served again after a fault. A stalled request counts as failed.
+/// </summary>
 /// <param name="table">The clients' requests.</param>
 /// <param name="usualLatency">The usual latency of those requests.</param>
 /// <param name="end">When the load ended.</param>
@@ -41,6 +43,7 @@ internal sealed class RecoveryTime(
 
     private readonly SimTime[] _starts = [.. strikes.Select(one => one.Start).Distinct()];
     private readonly SimTime[] _ends = [.. strikes.Select(one => one.End).Distinct().Order()];
+    private readonly Stalls _stalls = new(table, [.. strikes.Select(one => one.Start)]);
     private readonly Dictionary<Strike, SimTime?> _restoreTimes = [];
     private readonly Dictionary<SimTime, bool> _isRisingSince = [];
 
@@ -82,10 +85,10 @@ internal sealed class RecoveryTime(
         int allowed = (table.CountBefore(end) - table.CountBefore(quietStart)) / RequestsPerAllowedFailure;
         Queue<(SimTime Sent, long Requests, long Failures)> lastFailures = [];
         (long requests, long failures) = (0, 0);
-        foreach (TimedRequest request in table.InvokedIn(fault.Start, end).SkipWhile(one => one.IsAnswered))
+        foreach (TimedRequest request in table.InvokedIn(fault.Start, end).SkipWhile(IsServed))
         {
             requests++;
-            if (!request.IsAnswered)
+            if (!IsServed(request))
             {
                 lastFailures.Enqueue((request.Invoked, requests, ++failures));
                 if (lastFailures.Count > allowed + 1)
@@ -124,6 +127,8 @@ internal sealed class RecoveryTime(
             ? isRising
             : _isRisingSince[since] = LatencyTrend.IsRising(table, since, end);
     }
+
+    private bool IsServed(TimedRequest request) => _stalls.IsServed(request);
 
     private static SimTime OnsetEnd(Strike fault) => fault.End.NotBefore(fault.Start + OnsetWindow);
 
@@ -177,11 +182,11 @@ internal sealed class RecoveryTime(
         }
 
         SimTime edge = EdgeOf(later.Start);
-        return table.InvokedIn(fault.Start, edge).Any(one => one.IsAnswered)
+        return table.InvokedIn(fault.Start, edge).Any(IsServed)
             && table
                 .InvokedIn(edge, later.Start + EdgePeriod)
                 .Concat(table.InvokedIn(later.Start, end).Take(1))
-                .Any(one => !one.IsAnswered);
+                .Any(one => !IsServed(one));
     }
 
     /// <summary>
@@ -193,7 +198,7 @@ internal sealed class RecoveryTime(
         SimTime earliest = new(Math.Max(0, fault.Nanoseconds - usualLatency.LimitAt(fault).Nanoseconds));
         return table
             .InvokedIn(earliest, fault)
-            .Where(one => !one.IsAnswered && one.Ended >= fault)
+            .Where(one => !IsServed(one) && one.Ended >= fault)
             .Min(one => (SimTime?)one.Invoked)
             ?? fault;
     }
@@ -205,8 +210,8 @@ internal sealed class RecoveryTime(
     /// <param name="faultStart">The start of the fault, or null if clients have already recovered from it once.</param>
     private SimTime? FirstFailure(SimTime from, SimTime until, SimTime? faultStart)
     {
-        using var quiet = new FailureCount(table, from, until);
-        using var sustained = new FailureCount(table, from, until);
+        using var quiet = new FailureCount(table, IsServed, from, until);
+        using var sustained = new FailureCount(table, IsServed, from, until);
         foreach (TimedRequest operation in table.InvokedIn(from, until))
         {
             SimTime sent = operation.Invoked;
@@ -215,7 +220,7 @@ internal sealed class RecoveryTime(
             bool isLasting =
                 sent < faultStart + OnsetWindow
                 || sustained is { IsHealthy: false, Failures: >= LateFailuresMin };
-            if (!operation.IsAnswered && (sent < faultStart + QuietPeriod || (!quiet.IsHealthy && isLasting)))
+            if (!IsServed(operation) && (sent < faultStart + QuietPeriod || (!quiet.IsHealthy && isLasting)))
             {
                 return sent;
             }
@@ -231,8 +236,8 @@ internal sealed class RecoveryTime(
     private SimTime? OutageEnd(SimTime start)
     {
         (SimTime nextFault, SimTime edge) = (start, start);
-        using var quiet = new FailureCount(table, start, SimTime.MaxValue);
-        using var sustained = new FailureCount(table, start, SimTime.MaxValue);
+        using var quiet = new FailureCount(table, IsServed, start, SimTime.MaxValue);
+        using var sustained = new FailureCount(table, IsServed, start, SimTime.MaxValue);
         foreach (TimedRequest candidate in table.InvokedIn(start, SimTime.MaxValue))
         {
             (SimTime since, SimTime quietEnd) = (candidate.Invoked, candidate.Invoked + QuietPeriod);
@@ -254,9 +259,10 @@ internal sealed class RecoveryTime(
                     .NotAfter(FirstAtOrAfter(_ends, quietEnd))
                     .NotBefore(quietEnd)
             );
-            if (candidate.IsAnswered && quiet.IsHealthy && sustained.IsHealthy)
+            if (IsServed(candidate) && quiet.IsHealthy && sustained.IsHealthy)
             {
-                return FirstServedAt([.. table.InvokedIn(since, quietEnd)], since);
+                return FirstServedAt([.. table.InvokedIn(since, quietEnd)], since)
+                    ?.NotBefore(_stalls.LastEndOf(start, since));
             }
 
             quiet.Remove(candidate);
@@ -271,9 +277,9 @@ internal sealed class RecoveryTime(
     /// getting responses, so this looks for requests that took over twice the longest latency at the end of the
     /// quiet period.
     /// </summary>
-    private static SimTime? FirstServedAt(TimedRequest[] quiet, SimTime since)
+    private SimTime? FirstServedAt(TimedRequest[] quiet, SimTime since)
     {
-        TimedRequest[] answered = [.. quiet.Where(operation => operation.IsAnswered)];
+        TimedRequest[] answered = [.. quiet.Where(IsServed)];
         SimDuration usual = answered
             .Where(operation => operation.Invoked >= since + QuietPeriod - EdgePeriod)
             .Select(operation => operation.Latency)
@@ -287,15 +293,21 @@ internal sealed class RecoveryTime(
     private sealed class FailureCount : IDisposable
     {
         private readonly IEnumerator<TimedRequest> _upcomingOperations;
+        private readonly Func<TimedRequest, bool> _isServed;
         private readonly SimTime _until;
         private bool _hasMore;
         private long _requestCount;
 
         /// <summary>Creates an empty window.</summary>
         /// <param name="until">The time from which failures are those of another fault.</param>
-        public FailureCount(RequestTable table, SimTime start, SimTime until)
+        public FailureCount(
+            RequestTable table,
+            Func<TimedRequest, bool> isServed,
+            SimTime start,
+            SimTime until
+        )
         {
-            _until = until;
+            (_isServed, _until) = (isServed, until);
             _upcomingOperations = table.InvokedIn(start, SimTime.MaxValue).GetEnumerator();
             _hasMore = _upcomingOperations.MoveNext();
         }
@@ -314,7 +326,7 @@ internal sealed class RecoveryTime(
             {
                 _requestCount++;
                 Failures +=
-                    _upcomingOperations.Current is { IsAnswered: false } failed && failed.Invoked < _until
+                    !_isServed(_upcomingOperations.Current) && _upcomingOperations.Current.Invoked < _until
                         ? 1
                         : 0;
             }
@@ -323,7 +335,7 @@ internal sealed class RecoveryTime(
         public void Remove(TimedRequest oldest)
         {
             _requestCount--;
-            Failures -= oldest.IsAnswered ? 0 : 1;
+            Failures -= _isServed(oldest) ? 0 : 1;
         }
 
         public void Dispose() => _upcomingOperations.Dispose();

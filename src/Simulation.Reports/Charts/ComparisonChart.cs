@@ -20,7 +20,7 @@ internal static class ComparisonChart
         int left = 48 + (int)views.Max(view => SvgCanvas.BoldTextWidth(view.Design.RowLabel));
         SvgCanvas canvas = new(Math.Max(left + (columns.Count * (ColumnWidth + ColumnGap)) + 12, 480));
         string keys = views[0].Design.Keys.Length == 0 ? "" : " by " + views[0].Design.Keys;
-        string seeds = (report.Seeds.Count == 1 ? "seed " : "seeds ") + string.Join(' ', report.Seeds);
+        string seeds = $"seed {report.Seed}";
         canvas.Text(24, 34, "Comparison" + keys, "title");
         canvas.Text(24, 54, $"{report.Scenario}, workload {workload}, {seeds}", "quiet");
         for (int row = 0; row < views.Count; row++)
@@ -107,12 +107,7 @@ internal static class ComparisonChart
                 "Lost writes",
                 "acknowledged, then lost",
                 null,
-                [
-                    .. views.Select(view => new Bar(
-                        (double)view.LostWrites / view.Design.Runs.Count,
-                        view.AreAllLossesKnown ? view.Design.PerRun(view.LostWrites) : view.LostPerRun
-                    )),
-                ]
+                [.. views.Select(view => new Bar(view.LostWrites, view.LostCount))]
             )
         );
         return columns;

@@ -20,7 +20,7 @@ internal static class KeyMetricCharts
         string Draw(string title, IEnumerable<SeriesView> shown) =>
             new TimelineChart(report, [.. report.Designs.Select(design => design.Title)])
             {
-                Sampling = $"seed {report.Seeds[0]}",
+                Sampling = $"seed {report.Seed}",
             }.Draw(title, [.. shown.Select(ToPanel)]);
         SeriesView[] leads = SeriesView.Leads(series);
         if (leads.Length > 0)

@@ -20,7 +20,7 @@ internal sealed class TimelineChart(Report report, IReadOnlyList<string> labels)
     private readonly double _durationSeconds = DurationSeconds(report);
     private readonly double _warmupSeconds = report.Runs[0].Warmup.TotalSeconds;
 
-    /// <summary>Describes the points for the subtitle. Default: one point per second, with all seeds pooled.</summary>
+    /// <summary>Describes the points for the subtitle. Default: one point per second.</summary>
     public string? Sampling { get; init; }
 
     /// <summary>Returns the SVG, with the panels from top to bottom.</summary>
@@ -139,12 +139,8 @@ internal sealed class TimelineChart(Report report, IReadOnlyList<string> labels)
 
     private string Subtitle()
     {
-        string seeds =
-            report.Seeds.Count == 1
-                ? $"seed {report.Seeds[0]}"
-                : $"{report.Seeds.Count} seeds pooled ({string.Join(' ', report.Seeds)})";
         string shadingNote = ShadedWindow.HasOthers(report) ? "; " + ShadedWindow.Apart : "";
-        return $"{report.Scenario}, {Sampling ?? "one point per second, " + seeds}{shadingNote}";
+        return $"{report.Scenario}, {Sampling ?? $"one point per second, seed {report.Seed}"}{shadingNote}";
     }
 
     private string Describe(IReadOnlyList<Panel> panels)

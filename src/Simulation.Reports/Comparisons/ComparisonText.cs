@@ -80,20 +80,7 @@ internal static class ComparisonText
             .Select(one => one.WarningAbout("The comparison"))
             .Distinct(StringComparer.Ordinal)
             .Concat(StartUpWarnings(comparison))
-            .Concat(Differences(comparison))
-            .Concat(
-                UnevenReplayDelay.Warnings(
-                    from design in comparison.Designs
-                    let first = design.Runs[0]
-                    select (
-                        design.Label,
-                        UnevenReplayDelay.StoresOf(
-                            first.ReadWrittenSettings?.Invoke() ?? first.ReadSettings?.Invoke()
-                        ),
-                        design.Runs.SelectMany(run => run.Assumptions).Select(one => one.Id)
-                    )
-                )
-            );
+            .Concat(Differences(comparison));
 
     /// <summary>Returns each known difference from a real product, with its designs unless all met it.</summary>
     private static IEnumerable<string> Differences(Comparison comparison) =>
@@ -107,7 +94,7 @@ internal static class ComparisonText
     private static IEnumerable<string> DifferencesIn(MeasuredRun run) =>
         run
             .MetricDoubts.Where(doubt => doubt.IsModelGap)
-            .Select(gap => gap.GapNote)
+            .Select(gap => gap.Warning.Text)
             .Concat(
                 from one in run.Assumptions
                 where one.Id == ModelAssumption.OtherRegion

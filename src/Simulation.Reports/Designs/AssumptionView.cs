@@ -54,6 +54,7 @@ internal sealed record AssumptionView(string Id, string Reason, IReadOnlyList<st
         IReadOnlyList<AssumptionView> assumptions = Of(
             from run in report.Runs
             from one in run.Assumptions
+            where one.Phrase is null
             where !one.NeedsFault || Consequence(one) is not null || IsTouched(run, one)
             where run.Mechanisms.All(own => own.Name != one.Id || MayDecide(own, run))
             select one
@@ -69,17 +70,6 @@ internal sealed record AssumptionView(string Id, string Reason, IReadOnlyList<st
             .Select(one => $"Assumption {one.Id}: {one.Reason}")
             .Concat(others.Length == 0 ? [] : [$"Other assumptions: {string.Join(", ", others)}."]);
     }
-
-    /// <summary>Warns of an assumption that applies to only some of the compared designs.</summary>
-    public static IEnumerable<string> Uneven(Report report) =>
-        UnevenReplayDelay.Warnings(
-            from design in report.Designs
-            select (
-                design.Title,
-                UnevenReplayDelay.StoresOf(design.Runs[0].Topology),
-                design.Runs.SelectMany(run => run.Assumptions).Select(one => one.Id)
-            )
-        );
 
     /// <summary>Converts an assumption to JSON.</summary>
     public static JsonMap Json(AssumptionOutcome assumption) =>

@@ -26,7 +26,9 @@ internal sealed record CauseChain(
     /// <summary>What a controller did not do that the lines describe, or null.</summary>
     public InactionOutcome? Inaction { get; init; }
 
-    /// <summary>The restarts that probes caused at the main cause's component, as a clause, or null.</summary>
+    /// <summary>
+    /// The restarts that a memory limit or probes caused at the main cause's component, as a clause, or null.
+    /// </summary>
     public string? Restarts { get; init; }
 
     public bool HasManyFailed => Exceeds(WorkloadHarm.FailedMin, cause => cause.Failed);

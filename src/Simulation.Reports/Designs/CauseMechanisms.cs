@@ -58,7 +58,9 @@ internal static class CauseMechanisms
     public static string Capacity(OverloadOutcome load) =>
         load.Bytes is { } bytes ? ByteRate(bytes.Capacity, bytes.IsNetwork) : Rate(load.Capacity);
 
-    /// <summary>Returns a clause on the restarts that a component's probes caused in a period, or null.</summary>
+    /// <summary>
+    /// Returns a clause on the restarts that a component's memory limit or probes caused in a period, or null.
+    /// </summary>
     public static string? DescribeRestarts(RunResult run, string component, SimTime first, SimTime last)
     {
         string? Of(string probe) =>
@@ -66,7 +68,9 @@ internal static class CauseMechanisms
                 ? $"failed {probe} probes caused {Figures.Some(events.Length, "restart")} of {component}, "
                     + $"from {CausesView.Time(earliest.Time)}"
                 : null;
-        return Of("liveness") ?? Of("startup");
+        return EventsOf(run, component, "out-of-memory", first, last) is [var kill, ..] kills
+            ? $"{component} ran out of memory, which killed a replica {(kills.Length == 1 ? "at" : $"{kills.Length} times from")} {CausesView.Time(kill.Time)}"
+            : Of("liveness") ?? Of("startup");
     }
 
     /// <summary>Returns a clause on a load and its source, or null unless it is visibly above the capacity.</summary>

@@ -18,11 +18,8 @@ internal static class CausesView
     /// <summary>The fraction of the requests below which a queue or the other regions are left out.</summary>
     private const double MinorShare = 0.25;
 
-    /// <summary>Returns the chains of the design's run with the median number of failures.</summary>
-    public static IReadOnlyList<CauseChain> ChainsOf(Design design) =>
-        ChainsOf(
-            design.Runs.OrderBy(run => run.Causes.Sum(cause => cause.Failed)).ElementAt(design.Runs.Count / 2)
-        );
+    /// <summary>Returns the chains of the design's shown run.</summary>
+    public static IReadOnlyList<CauseChain> ChainsOf(Design design) => ChainsOf(design.Runs[0]);
 
     /// <summary>Returns the chains of a run, the most harmful first. A fault that harmed no request has none.</summary>
     public static IReadOnlyList<CauseChain> ChainsOf(RunResult run) =>

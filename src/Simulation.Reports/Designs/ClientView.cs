@@ -5,7 +5,7 @@ using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;
 
-/// <summary>The client-side results of one workload and design, pooled over all seeds.</summary>
+/// <summary>The client-side results of one workload, pooled over the runs of a design.</summary>
 /// <param name="Workload">The workload's name.</param>
 /// <param name="Windows">The time windows that all seeds share, with pooled metrics.</param>
 /// <param name="LostWrites">The number of acknowledged writes that were lost, summed over seeds.</param>
@@ -51,9 +51,6 @@ internal sealed record ClientView(
 
     /// <summary>The number of lost writes of all seeds, as display text.</summary>
     public string LostCount => DescribeLosses(Figures.Count(LostWrites));
-
-    /// <summary>The mean number of lost writes per run, as display text.</summary>
-    internal string LostPerRun => DescribeLosses(Design.PerRun(LostWrites));
 
     /// <summary>Whether <see cref="LostWrites"/> is exact. Otherwise it is a lower bound.</summary>
     public bool AreAllLossesKnown { get; init; } = true;
@@ -173,6 +170,14 @@ internal sealed record ClientView(
 
         return views;
     }
+
+    /// <summary>Returns one view per workload and design, which pools all stored seeds.</summary>
+    public static IEnumerable<ClientView> Pooled(Report report) =>
+        Workloads(report)
+            .SelectMany(workload =>
+                Design.Group(report.StoredRuns).Select(design => TryCreate(design, workload))
+            )
+            .OfType<ClientView>();
 
     /// <summary>Returns one view for each design that has the workload.</summary>
     public static List<ClientView> Of(Report report, string workload) =>

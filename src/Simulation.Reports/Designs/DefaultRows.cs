@@ -122,7 +122,10 @@ internal sealed class DefaultRows(Report report, IReadOnlyList<ServedRow> served
             row.Metric.IsVerdict
             || row.Values.Any(one =>
                 one is { IsAnomaly: true } or { IsWeakAnomaly: true }
-                && one is { Value: > 0 } or { Text: not (null or HeadlineOutcome.NoAnomalies) }
+                && one
+                    is { Value: > 0 }
+                        or { Range: not null }
+                        or { Text: not (null or HeadlineOutcome.NoAnomalies) }
             )
         orderby row.Metric.IsVerdict descending
         select row;

@@ -7,7 +7,7 @@ namespace Simulation.Reports.Designs;
 /// <summary>One matrix cell and its runs.</summary>
 /// <param name="Label">The cell's values, or the scenario's name if there is no matrix.</param>
 /// <param name="Cell">The matrix keys with their values.</param>
-/// <param name="Runs">One run per seed, in matrix order.</param>
+/// <param name="Runs">The runs that tables and charts describe. In a report, that is the shown run alone.</param>
 internal sealed record Design(string Label, IReadOnlyList<CellValue> Cell, IReadOnlyList<RunResult> Runs)
 {
     private const int NamesMax = 2;
@@ -28,8 +28,17 @@ internal sealed record Design(string Label, IReadOnlyList<CellValue> Cell, IRead
     internal string ShortName =>
         RowLabel is [var first, ..] label and not ("true" or "false") && char.IsLetter(first) ? label : Title;
 
-    /// <summary>Formats a total over the seeds as a mean per run, which is how reports show every count.</summary>
-    internal string PerRun(long total) => HeadlineRow.FormatCount((double)total / Runs.Count);
+    /// <summary>
+    /// The runs of all seeds. In a report, the shown one is the first, and the only one in <see cref="Runs"/>.
+    /// </summary>
+    internal IReadOnlyList<RunResult> Seeds { get; private init; } = Runs;
+
+    /// <summary>Returns the design with only the run of a seed, or with its first if it lacks that seed.</summary>
+    internal Design Showing(ulong seed)
+    {
+        RunResult[] seeds = [.. Runs.OrderBy(run => run.Seed != seed)];
+        return this with { Runs = [seeds[0]], Seeds = seeds };
+    }
 
     /// <summary>Groups runs by matrix cell, in order of first appearance.</summary>
     public static IReadOnlyList<Design> Group(IReadOnlyList<RunResult> runs) =>

@@ -6,8 +6,7 @@ namespace Simulation.Reports.Designs;
 internal static class FailuresView
 {
     /// <summary>Describes the table, in lower case.</summary>
-    public static string CaptionOf(Report report) =>
-        "by component and reason" + (report.Designs.Any(design => design.Runs.Count > 1) ? ", per run" : "");
+    public const string Caption = "by component and reason";
 
     /// <summary>Returns the table with the most common reason first, or null if no request failed.</summary>
     /// <param name="rowsMax">The maximum number of rows. The last one sums up the remaining reasons.</param>
@@ -42,7 +41,7 @@ internal static class FailuresView
                 [
                     .. rows.Select(row => new MetricRow(
                         row.Label,
-                        [.. row.Counts.Zip(report.Designs, (count, design) => new Cell(design.PerRun(count)))]
+                        [.. row.Counts.Select(count => new Cell(Figures.Count(count)))]
                     )),
                 ]
             );

@@ -27,13 +27,17 @@ internal sealed record Finding(
             where check.Judgement != Judgement.Held && !check.IsWithheld
             select (one.Run, Check: check)
         ).ToLookup(one => ExpectationKey.Of(one.Check));
+        bool HoldsIn(RunResult run, ExpectationKey key) =>
+            !open[key].Any(one => ReferenceEquals(one.Run, run))
+            && !run.Expectations.Any(one => one.LacksEvidence && ExpectationKey.Of(one) == key);
+
         return
         [
             .. from key in Keys(report).Union(open.Select(same => same.Key))
             let checksOfRun = open[key].ToLookup(one => (object)one.Run, ReferenceEqualityComparer.Instance)
             from design in report.Designs
             from same in design
-                .Runs.SelectMany(run => checksOfRun[run])
+                .Seeds.SelectMany(run => checksOfRun[run])
                 .GroupBy(one => one.Check.Judgement)
                 .OrderBy(same => same.Key)
             select new Finding(
@@ -41,7 +45,13 @@ internal sealed record Finding(
                 same.First().Run,
                 same.First().Check,
                 [.. same.Skip(1).Select(one => one.Run.Seed)]
-            ),
+            )
+            {
+                Tally =
+                    design.Seeds.Count > 1
+                        ? $"holds in {design.Seeds.Count(run => HoldsIn(run, key))} of {design.Seeds.Count} seeds"
+                        : "",
+            },
         ];
     }
 
@@ -54,6 +64,9 @@ internal sealed record Finding(
                 .Distinct()
                 .OrderBy(key => key.Line),
         ];
+
+    /// <summary>In how many seeds the check holds, or an empty string if the design has one seed.</summary>
+    internal string Tally { get; private init; } = "";
 
     /// <summary>The verdict as a word at the start of a line.</summary>
     internal string Word =>
@@ -76,7 +89,9 @@ internal sealed record Finding(
         get
         {
             string was = Expectation.ShortWas;
-            return was.Length > 0 && !char.IsAsciiLetter(was[0]) ? "was " + was : was;
+            return Expectation.LongerRun is { } length && was.Length > 0 ? $"was {was}, in a run of {length}"
+                : was.Length > 0 && !char.IsAsciiLetter(was[0]) ? "was " + was
+                : was;
         }
     }
 
@@ -85,7 +100,13 @@ internal sealed record Finding(
 
     /// <summary>Returns the replay command for a report, or null if its runs cannot be replayed by id.</summary>
     internal static string? Replay(Report report, RunResult run, ExpectationOutcome expectation) =>
-        report.IsStored ? Replay(run, expectation, report.Root) : null;
+        report.Stores(run) && expectation.LongerRun is null ? Replay(run, expectation, report.Root) : null;
+
+    /// <summary>Says how to see a finding that the shown run does not have, or returns null.</summary>
+    internal string? DescribeRepeat(Report report) =>
+        Expectation.LongerRun is { } length ? $"To see it, add --seed {Run.Seed} --set duration={length}."
+        : Run.Seed == report.Seed ? null
+        : $"To see it, add --seed {Run.Seed}.";
 
     private static string? Replay(RunResult run, ExpectationOutcome expectation, string? root)
     {

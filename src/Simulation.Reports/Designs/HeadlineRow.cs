@@ -12,17 +12,18 @@ namespace Simulation.Reports.Designs;
 /// <param name="Values">The value in each design, averaged over seeds. Null if the design lacks the metric.</param>
 internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
 {
-    /// <summary>The total length up to which the differing string values of several seeds are listed.</summary>
-    private const int JoinedTextLengthMax = 30;
-
     /// <summary>The metric's description, from the first design that has it.</summary>
     public HeadlineOutcome Metric { get; } = Values.OfType<HeadlineOutcome>().First();
 
     /// <summary>The display text in each design.</summary>
     public IReadOnlyList<Cell> Cells { get; } = [.. Values.Select(ToCell)];
 
+    /// <summary>The range of the seeds in each design, or null where they are close.</summary>
+    public IReadOnlyList<string?> Ranges => [.. Values.Select(value => value?.Range)];
+
     /// <summary>Whether any design has a nonzero number or a string value.</summary>
-    public bool HasContent => Values.Any(value => value is { Text: not null } or { Value: not (null or 0) });
+    public bool HasContent =>
+        Values.Any(value => value is { Text: not null } or { Range: not null } or { Value: not (null or 0) });
 
     /// <summary>Whether any design has a value.</summary>
     public bool IsMeasured => Cells.Any(cell => cell.Text != Figures.Nothing);
@@ -32,7 +33,8 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
         HasContent && Values.OfType<HeadlineOutcome>().DistinctBy(value => ToCell(value).Text).Count() > 1;
 
     /// <summary>Whether the metric counts a correctness problem that occurred in some design.</summary>
-    public bool IsProblem => Values.Any(value => value is { IsAnomaly: true, Value: > 0 });
+    public bool IsProblem =>
+        Values.Any(value => value is { IsAnomaly: true } and ({ Value: > 0 } or { Range: not null }));
 
     /// <summary>Returns the metrics of a report in order of first appearance.</summary>
     public static IReadOnlyList<HeadlineRow> Of(Report report) => report.HeadlineRows ??= Compute(report);
@@ -40,33 +42,32 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
     private static HeadlineRow[] Compute(Report report)
     {
         Func<RunResult, IEnumerable<HeadlineOutcome>> headlinesOf = LossView.HeadlinesOf(report);
-
         bool isDefault = report.Runs.All(run => run.Headlines.All(one => one.TableRow is null));
-        ILookup<string, HeadlineOutcome>[] byDesign =
-        [
-            .. report.Designs.Select(design =>
-                design
-                    .Runs.SelectMany(run =>
-                        headlinesOf(run).UnionBy(run.TableHeadlines, one => one.Key, StringComparer.Ordinal)
-                    )
-                    .Select(one => isDefault ? InDefaultTable(one) : one)
-                    .ToLookup(one => one.Key, StringComparer.Ordinal)
-            ),
-        ];
+        IEnumerable<HeadlineOutcome> ValuesOf(RunResult run) =>
+            headlinesOf(run)
+                .UnionBy(run.TableHeadlines, one => one.Key, StringComparer.Ordinal)
+                .Select(one => isDefault ? InDefaultTable(one) : one);
+
+        Dictionary<string, HeadlineOutcome> Summarize(Design design)
+        {
+            ILookup<string, HeadlineOutcome> seeds = design
+                .Seeds.SelectMany(ValuesOf)
+                .ToLookup(one => one.Key, StringComparer.Ordinal);
+            return ValuesOf(design.Runs[0])
+                .ToDictionary(
+                    one => one.Key,
+                    one => WithOtherSeeds(one, [.. seeds[one.Key]]),
+                    StringComparer.Ordinal
+                );
+        }
+
+        Dictionary<string, HeadlineOutcome>[] byDesign = [.. report.Designs.Select(Summarize)];
         return
         [
-            .. byDesign
-                .SelectMany(design => design.Select(seeds => seeds.Key))
-                .Distinct(StringComparer.Ordinal)
-                .Where(key => !byDesign.SelectMany(design => design[key]).All(one => one.CouldNotEnd))
-                .Select(key =>
-                    Create([
-                        .. byDesign.Select(
-                            (design, index) =>
-                                WithPooledLatency(Pool([.. design[key]]), report.Designs[index])
-                        ),
-                    ])
-                ),
+            .. from key in byDesign.SelectMany(design => design.Keys).Distinct(StringComparer.Ordinal)
+            let values = Array.ConvertAll(byDesign, design => design.GetValueOrDefault(key))
+            where Array.Exists(values, one => one is { CouldNotEnd: false })
+            select Create(values),
         ];
     }
 
@@ -74,9 +75,6 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
         value with
         {
             Value = value.DecidingValue ?? value.Value,
-
-            // The table has the availability beside a latency, which shows that doubt better than a mark.
-            IsInDoubt = value.IsInDoubt && !value.IsDoubtOfFailures,
         };
 
     private static HeadlineRow Create(HeadlineOutcome?[] values)
@@ -99,38 +97,18 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
     public static bool IsFailedCheck(HeadlineOutcome? outcome) =>
         outcome is { IsOfScript: true, Unit: MetricUnit.Ratio, Value: < 1 };
 
-    /// <summary>Explains the mark of values in doubt, or returns an empty string if some rows have none.</summary>
-    public static string LegendOf(IEnumerable<HeadlineRow> rows) =>
-        rows.SelectMany(row => row.Values).Any(one => one is { IsInDoubt: true, Value: not null })
-            ? "'?' marks a value in doubt. A check of it may be unknown."
-            : "";
-
-    /// <summary>Replaces the mean of a client latency percentile with the percentile of all requests.</summary>
-    private static HeadlineOutcome? WithPooledLatency(HeadlineOutcome? mean, Design design)
+    /// <summary>
+    /// Writes a number as the bound that it is for the real product, or as unknown if it says nothing.
+    /// </summary>
+    public static string Qualify(string text, double value, MetricUnit unit, RealValue real)
     {
-        if (
-            design.Runs.Count == 1
-            || mean
-                is not {
-                    Value: not null,
-                    Claim:
-                    {
-                        Metric: "latency",
-                        Percentile: 50 or 99,
-                        Divisor: null,
-                        IsPartial: false,
-                        Workload: { } workload
-                    }
-                }
-        )
+        bool isAll = unit == MetricUnit.Ratio && value >= 1;
+        return real switch
         {
-            return mean;
-        }
-
-        WindowOutcome whole = WindowPool.Join(ClientView.WholeRun, ClientView.OutcomesOf(design, workload));
-        return mean with
-        {
-            Value = (mean.Claim.Percentile is 50 ? whole.LatencyP50 : whole.LatencyP99)?.Nanoseconds,
+            RealValue.Same => text,
+            RealValue.MayBeHigher when value > 0 => isAll ? text : ">= " + text,
+            RealValue.MayBeLower when !isAll => value == 0 ? text : "<= " + text,
+            _ => ClientView.Unknown,
         };
     }
 
@@ -152,7 +130,7 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
             _ => FormatNumber(value),
         };
 
-    /// <summary>Formats a mean count. Small ones keep their fraction, so that only zero is shown as 0.</summary>
+    /// <summary>Formats a count or a mean. Small ones keep their fraction, so that only zero is shown as 0.</summary>
     public static string FormatCount(double mean) =>
         FormatNumber(
             mean >= 10 ? Math.Round(mean)
@@ -172,49 +150,45 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
             CultureInfo.InvariantCulture
         );
 
-    private static HeadlineOutcome? Pool(HeadlineOutcome[] seeds)
+    /// <summary>
+    /// Returns the shown seed's value with the range of all. A model is observed only if it held in all.
+    /// </summary>
+    private static HeadlineOutcome WithOtherSeeds(HeadlineOutcome shown, HeadlineOutcome[] seeds)
     {
-        string[] texts =
-        [
-            .. seeds.Select(seed => seed.Text).OfType<string>().Distinct(StringComparer.Ordinal),
-        ];
-        double[] numbers = [.. seeds.Select(seed => seed.Value).OfType<double>()];
-        ObservedModels? observed = seeds is [{ Observed: not null }, ..]
-            ? ObservedConsistency.Common(seeds.Select(seed => seed.Observed!))
-            : null;
-        return seeds.Length == 0
+        ObservedModels? observed = shown.Observed is null
             ? null
-            : seeds[0] with
-            {
-                Observed = observed,
-                Text =
-                    texts.Length == 0 ? null
-                    : observed is not null ? observed.ToString()
-                    : texts.Length == 1 || texts.Sum(text => text.Length) <= JoinedTextLengthMax
-                        ? string.Join(" / ", texts)
-                    : "varies by seed",
-                Value = texts.Length > 0 || numbers.Length == 0 ? null : numbers.Average(),
-                IsLowerBound = seeds.Any(seed => seed.IsLowerBound),
-                IsInDoubt = seeds.Any(seed => seed.IsInDoubt),
-                HasFailed = seeds.Any(seed => seed.HasFailed),
-            };
+            : ObservedConsistency.Common(seeds.Select(seed => seed.Observed!));
+        return shown with
+        {
+            Observed = observed,
+            Text = observed?.ToString() ?? shown.Text,
+            Range =
+                observed is null && ToCell(shown).Text != ClientView.Unknown
+                    ? SeedRanges.Of(seeds.Where(one => ToCell(one).Text != ClientView.Unknown), one =>
+                        ToCell(one).Text
+                    )
+                    : null,
+            HasFailed = seeds.Any(seed => seed.HasFailed),
+        };
     }
 
     private static Cell ToCell(HeadlineOutcome? outcome) =>
         outcome switch
         {
+            { Text: not null, Unit: MetricUnit.Duration } when outcome.Real.HasFlag(RealValue.MayBeLower) =>
+                new(ClientView.Unknown),
             { Text: { } text } => new(text),
-            { Value: 0, IsLowerBound: true } => new(ClientView.Unknown),
             { Value: { } value } => Cell.BadIf(
                 (outcome.IsAnomaly && value > 0) || IsFailedCheck(outcome),
-                (outcome.IsLowerBound ? ">= " : "")
-                    + (
-                        outcome is { IsTotal: true, Unit: MetricUnit.Count } ? FormatCount(value)
+                Qualify(
+                    outcome is { IsTotal: true, Unit: MetricUnit.Count } ? FormatCount(value)
                         : outcome is { IsExpected: false, Claim.Metric: "throughput" }
                             ? FormatCount(value) + "/s"
-                        : Format(value, outcome.Unit)
-                    )
-                    + (outcome.IsInDoubt ? "?" : "")
+                        : Format(value, outcome.Unit),
+                    value,
+                    outcome.Unit,
+                    outcome.Real | (outcome.IsLowerBound ? RealValue.MayBeHigher : RealValue.Same)
+                )
             ),
             _ => new(Figures.Nothing),
         };

@@ -52,7 +52,7 @@ internal sealed record LossView(string Metric, string Label, string ShortLabel, 
             views,
             SplitOf,
             (view, count) => view with { LostWrites = count },
-            view => Cell.BadIf(view.LostWrites > 0, view.LostPerRun)
+            view => Cell.BadIf(view.LostWrites > 0, view.LostCount)
         );
 
     /// <summary>Returns the columns for the writes that a fault lost.</summary>
@@ -70,7 +70,7 @@ internal sealed record LossView(string Metric, string Label, string ShortLabel, 
     public static Func<RunResult, IEnumerable<HeadlineOutcome>> HeadlinesOf(Report report)
     {
         var kinds = report
-            .Runs.SelectMany(run => run.Headlines)
+            .JudgedRuns.SelectMany(run => run.Headlines)
             .GroupBy(
                 one => one.Key,
                 one => one.TableRow is null ? one.LossSplit : null,

@@ -5,7 +5,13 @@ namespace Simulation.Reports.Designs;
 /// <summary>A row of a <see cref="MetricGrid"/>.</summary>
 /// <param name="Label">The metric's name.</param>
 /// <param name="Cells">One cell per design.</param>
-internal sealed record MetricRow(string Label, IReadOnlyList<Cell> Cells);
+internal sealed record MetricRow(string Label, IReadOnlyList<Cell> Cells)
+{
+    /// <summary>The range of the seeds in each design, or null where they are close. It may be empty.</summary>
+    public IReadOnlyList<string?> Ranges { get; init; } = [];
+
+    public bool HasRange => Ranges.Any(range => range is not null);
+}
 
 /// <summary>The values of several metrics in every design. Either of the two can form the rows of a table.</summary>
 internal sealed record MetricGrid(IReadOnlyList<Design> Designs, IReadOnlyList<MetricRow> Rows)
@@ -28,6 +34,16 @@ internal sealed record MetricGrid(IReadOnlyList<Design> Designs, IReadOnlyList<M
     /// <summary>Whether there are few enough designs to give each a column.</summary>
     public bool HasFewDesigns => Designs.Count <= ColumnsMax;
 
+    /// <summary>The rows, each followed by one for its ranges if it has any.</summary>
+    private MetricRow[] RowsWithRanges =>
+        [
+            .. Rows.SelectMany<MetricRow, MetricRow>(row =>
+                row.HasRange
+                    ? [row, new("range", [.. row.Ranges.Select(range => new Cell(range ?? "", Tone.Quiet))])]
+                    : [row]
+            ),
+        ];
+
     /// <summary>Returns the table that suits the number of designs.</summary>
     /// <param name="subject">What the rows of the grid name, such as <c>metric</c>.</param>
     public ReportTable ToTable(string subject) =>
@@ -41,13 +57,14 @@ internal sealed record MetricGrid(IReadOnlyList<Design> Designs, IReadOnlyList<M
             Designs.Count == 1
                 ? []
                 : [.. Designs.SelectMany(design => design.Cell).Select(one => one.Key).Distinct()];
+        IReadOnlyList<MetricRow> rows = Designs.Count == 1 ? Rows : RowsWithRanges;
         Column ColumnOf(Design design, int index) =>
             Column.Numbers(
                 string.Join(
                     '\n',
                     keys.Select(key => design.Cell.FirstOrDefault(one => one.Key == key)?.Value)
                 ),
-                Rows,
+                rows,
                 row => row.Cells[index]
             ) with
             {
@@ -55,12 +72,18 @@ internal sealed record MetricGrid(IReadOnlyList<Design> Designs, IReadOnlyList<M
                 WrapWidth = NarrowCellWidth,
             };
         return new ReportTable([
-            Column.Names(string.Join('\n', keys), Rows, row => row.Label) with
+            Column.Names(string.Join('\n', keys), rows, row => row.Label) with
             {
                 Label = subject,
                 WrapWidth = LabelWidthMin,
             },
             .. Designs.Select(ColumnOf),
+            Column
+                .Text("", rows, row => new Cell(row.Ranges is [{ } range] ? $"({range})" : "", Tone.Quiet))
+                .If(Designs.Count == 1 && rows.Any(row => row.HasRange)) with
+            {
+                Label = "range",
+            },
         ])
         {
             IsCompact = true,
@@ -70,12 +93,13 @@ internal sealed record MetricGrid(IReadOnlyList<Design> Designs, IReadOnlyList<M
     /// <summary>Returns a table with one row per design. In a large matrix, the most common row appears once.</summary>
     private ReportTable WithDesignRows()
     {
+        MetricRow[] rows = RowsWithRanges;
         int[] common =
         [
             .. Enumerable
                 .Range(0, Designs.Count)
                 .GroupBy(
-                    index => string.Join('\n', Rows.Select(row => row.Cells[index].Text)),
+                    index => string.Join('\n', rows.Select(row => row.Cells[index].Text)),
                     StringComparer.Ordinal
                 )
                 .MaxBy(group => group.Count())!,
@@ -87,7 +111,7 @@ internal sealed record MetricGrid(IReadOnlyList<Design> Designs, IReadOnlyList<M
             Column.Names(Designs[0].RowHeading, shown, index =>
                 merged.Contains(index) ? others : Designs[index].RowLabel
             ),
-            .. Rows.Select(row =>
+            .. rows.Select(row =>
                 Column.Numbers(row.Label, shown, index => row.Cells[index]) with
                 {
                     WrapWidth = WideCellWidth,

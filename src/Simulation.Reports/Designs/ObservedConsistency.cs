@@ -41,11 +41,11 @@ internal static class ObservedConsistency
     /// <summary>Appends the number of reads of all seeds to an observed model that rests on few.</summary>
     public static string WithReads(ObservedModels observed, Design design, string workload)
     {
-        int? reads = design.Runs.Sum(run =>
+        int? reads = design.Seeds.Sum(run =>
             run.Models.Where(one => one.Workload == workload).Max(one => one.Reads)
         );
         return ModelsIn(observed).Any() && ReadCounts.DescribeFew(reads) is { } few
-            ? $"{observed} ({few}{(design.Runs.Count > 1 ? " in all runs" : "")})"
+            ? $"{observed} ({few}{(design.Seeds.Count > 1 ? " in all runs" : "")})"
             : observed.ToString();
     }
 

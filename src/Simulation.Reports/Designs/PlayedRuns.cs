@@ -15,7 +15,7 @@ internal static class PlayedRuns
         run.Expectations.Any(one => one is { Judgement: Judgement.Failed, IsWarning: false });
 
     /// <summary>
-    /// Returns the runs by seed and then by design. The seed with the first failure comes first, and further seeds
+    /// Returns the runs by seed and then by design. The shown seed comes first, and further seeds
     /// follow if all their designs fit.
     /// </summary>
     public static RunResult[] Of(Report report)
@@ -23,8 +23,8 @@ internal static class PlayedRuns
         return
         [
             .. report
-                .Runs.GroupBy(run => run.Seed)
-                .OrderByDescending(seed => seed.Any(HasFailed))
+                .StoredRuns.GroupBy(run => run.Seed)
+                .OrderBy(seed => seed.Key != report.Seed)
                 .Take(Math.Max(1, RunsMax / report.Designs.Count))
                 .SelectMany(seed =>
                     seed.Index()

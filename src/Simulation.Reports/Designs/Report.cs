@@ -16,17 +16,36 @@ internal sealed class Report
 
     /// <summary>Creates the report of a scenario.</summary>
     /// <param name="runs">At least one run, in matrix order.</param>
-    public Report(IReadOnlyList<RunResult> runs)
+    /// <param name="otherSeeds">
+    /// Runs that count for the verdict and the ranges, but are neither shown nor stored.
+    /// </param>
+    public Report(IReadOnlyList<RunResult> runs, IReadOnlyList<RunResult>? otherSeeds = null)
     {
         Invariant.That(runs.Count > 0);
-        Runs = ByWorld(runs);
+        StoredRuns = ByWorld(runs);
+        OtherSeeds = otherSeeds ?? [];
         Id = runs.Count == 1 ? runs[0].Id : JoinedId(runs);
-        _exitOfRuns = Verdicts.Exit(runs);
-        Designs = Design.Group(Runs);
+        _exitOfRuns = Verdicts.Exit([.. runs, .. OtherSeeds]);
+        JudgedRuns = SeedVerdicts.Combine([.. StoredRuns, .. OtherSeeds]);
+        Seed = OtherSeeds.Count > 0 ? runs[0].Seed : SeedVerdicts.ChooseShown(runs);
+        Designs = [.. Design.Group(JudgedRuns).Select(design => design.Showing(Seed))];
+        Runs = [.. Designs.SelectMany(design => design.Runs)];
     }
 
-    /// <summary>The runs, in matrix order.</summary>
+    /// <summary>The shown run of each design, in matrix order.</summary>
     public IReadOnlyList<RunResult> Runs { get; }
+
+    /// <summary>The seed that tables, charts and explanations show.</summary>
+    public ulong Seed { get; }
+
+    /// <summary>The runs that a results folder holds, each with its own verdicts.</summary>
+    public IReadOnlyList<RunResult> StoredRuns { get; }
+
+    /// <summary>The further runs, each with its own verdicts.</summary>
+    public IReadOnlyList<RunResult> OtherSeeds { get; }
+
+    /// <summary>All runs, with the verdicts of <see cref="SeedVerdicts"/>.</summary>
+    public IReadOnlyList<RunResult> JudgedRuns { get; }
 
     /// <summary>The runs grouped by matrix cell.</summary>
     public IReadOnlyList<Design> Designs { get; }
@@ -49,8 +68,8 @@ internal sealed class Report
     /// <summary>The exit code for these runs. It is not a pass if planned runs are missing.</summary>
     public ExitCode Exit => _exitOfRuns == ExitCode.Held && MissingRuns > 0 ? ExitCode.Unknown : _exitOfRuns;
 
-    /// <summary>The distinct seeds, in run order.</summary>
-    public IReadOnlyList<ulong> Seeds => [.. Runs.Select(run => run.Seed).Distinct()];
+    /// <summary>The distinct seeds of all runs, in ascending order.</summary>
+    public IReadOnlyList<ulong> Seeds => [.. JudgedRuns.Select(run => run.Seed).Distinct().Order()];
 
     /// <summary>The number of planned runs that did not finish, as after Ctrl+C or the time limit.</summary>
     internal int MissingRuns { get; init; }
@@ -58,12 +77,15 @@ internal sealed class Report
     /// <summary>Receives the bugs of single sections. If null, such a bug is thrown.</summary>
     internal ReportDefects? Defects { get; set; }
 
+    /// <summary>What a reader must know to interpret the results.</summary>
+    internal IReadOnlyList<ReportWarning> Warnings => field ??= ReportWarning.Of(this);
+
     /// <summary>Whether any run has an expectation or a required model.</summary>
     internal bool HasExpectations => Verdicts.RequireAnything(Runs);
 
     /// <summary>Each run with the checks that decide the exit code.</summary>
     internal IEnumerable<(RunResult Run, IReadOnlyList<ExpectationOutcome> Checks)> Checks =>
-        Runs.Zip(Verdicts.ChecksOf(Runs));
+        JudgedRuns.Zip(Verdicts.ChecksOf(JudgedRuns));
 
     /// <summary>The cache of <see cref="Timeline.Of"/>, by workload.</summary>
     internal Dictionary<string, IReadOnlyList<Timeline>> Timelines { get; } = new(StringComparer.Ordinal);
@@ -76,6 +98,9 @@ internal sealed class Report
     /// their location.
     /// </summary>
     internal string? Root { get; private set; }
+
+    /// <summary>Returns whether <c>simlab replay</c> can find a run by its id.</summary>
+    internal bool Stores(RunResult run) => IsStored && OtherSeeds.All(other => other.Seed != run.Seed);
 
     /// <summary>Returns the report with commands that find its runs in a results folder.</summary>
     internal Report WithRoot(string? root)

@@ -33,7 +33,9 @@ internal sealed class ResultsView
                 )
             select verdicts ?? ToRow(row),
         ];
-        MetricRow[] equal = Array.FindAll(_rows, row => row.Cells.All(one => one.Text == row.Cells[0].Text));
+        MetricRow[] equal = Array.FindAll(_rows, row =>
+            !row.HasRange && row.Cells.All(one => one.Text == row.Cells[0].Text)
+        );
         _equalRows =
             IsChosen || new MetricGrid(report.Designs, _rows).HasFewDesigns || equal.Length == _rows.Length
                 ? []
@@ -64,22 +66,18 @@ internal sealed class ResultsView
     public MetricGrid Others =>
         new(_report.Designs, [.. All.Except(Shown).Where(row => row.IsMeasured).Select(ToRow)]);
 
-    /// <summary>Says how the values of several seeds are combined, in lower case. Empty for one seed.</summary>
+    /// <summary>Names the shown seed, in lower case. Empty for one seed.</summary>
     public string Caption =>
-        _report.Designs.Any(design => design.Runs.Count > 1)
-            ? "all counts are means per run, and client latencies are pooled over seeds"
-            : "";
+        _report.Seeds.Count == 1 ? ""
+        : Array.Exists(_rows, row => row.HasRange)
+            ? $"seed {_report.Seed}, with the range of all seeds where they differ"
+        : $"seed {_report.Seed}; the other seeds are similar";
 
     /// <summary>The limits of the first table's values, or an empty string.</summary>
     public string Caveat =>
-        (
-            $"{HeadlineRow.LegendOf(Shown)} "
-            + (
-                Shown.Any(row => HeadlineRow.IsObservedConsistency(row.Metric))
-                    ? "Observed consistency describes these runs. A design may guarantee less."
-                    : ""
-            )
-        ).Trim();
+        Shown.Any(row => HeadlineRow.IsObservedConsistency(row.Metric))
+            ? "Observed consistency describes these runs. A design may guarantee less."
+            : "";
 
     /// <summary>Returns the view, or null if its table would be empty.</summary>
     /// <param name="isBrief">Whether to apply the limits of the first screen.</param>
@@ -96,7 +94,7 @@ internal sealed class ResultsView
         select row;
 
     private static MetricRow ToRow(HeadlineRow row) =>
-        new(row.Metric.TableRow?.Label ?? row.Metric.Label, row.Cells);
+        new(row.Metric.TableRow?.Label ?? row.Metric.Label, row.Cells) { Ranges = row.Ranges };
 
     /// <summary>Replaces an observed consistency by verdicts, if every design checks the same single model.</summary>
     private static MetricRow? OfOnlyModel(Report report, HeadlineRow row)
@@ -105,7 +103,7 @@ internal sealed class ResultsView
         ModelOutcome[][] verdicts =
         [
             .. report.Designs.Select(design =>
-                design.Runs.SelectMany(run => run.Models).Where(one => one.Workload == workload).ToArray()
+                design.Seeds.SelectMany(run => run.Models).Where(one => one.Workload == workload).ToArray()
             ),
         ];
         if (

@@ -2,6 +2,7 @@ using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Documents;
 using Simulation.Results.Running;
+using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Designs;
 
@@ -24,6 +25,12 @@ internal static class ServedRows
 
     /// <summary>The fraction of requests that must outlast a fault without failures to get their own row.</summary>
     private const double LateMin = 0.1;
+
+    private static readonly Claim Served = new("served")
+    {
+        Subjects = Subjects.Service,
+        Better = Better.Higher,
+    };
 
     /// <summary>Returns the rows of the worst faults, in the order of their start.</summary>
     public static IEnumerable<ServedRow> Of(Report report)
@@ -48,7 +55,7 @@ internal static class ServedRows
         string[] worst =
         [
             .. faults
-                .OrderBy(fault => report.Designs.Min(design => ShareOf([.. CountsOf(design, fault)])))
+                .OrderBy(fault => report.Designs.Min(design => ShareOf(CountsOf(design.Runs[0], fault))))
                 .Take(FaultsMax),
         ];
         return faults
@@ -58,7 +65,11 @@ internal static class ServedRows
 
     private static IEnumerable<ServedRow> Of(Report report, string fault, int rowsMax)
     {
-        Count[][] designs = [.. report.Designs.Select(design => CountsOf(design, fault).ToArray())];
+        Count[][][] seeds =
+        [
+            .. report.Designs.Select(design => design.Seeds.Select(run => CountsOf(run, fault)).ToArray()),
+        ];
+        Count[][] designs = Array.ConvertAll(seeds, own => own[0]);
         Func<Count, string> division = ChooseDivision(designs, fault, rowsMax);
         bool hasLate = false;
         foreach (string label in LabelsOf(designs, division))
@@ -76,10 +87,16 @@ internal static class ServedRows
                     label,
                     [
                         .. cells.Select(counts =>
-                            IsOnlyLate(counts) ? "all, but late" : CellOf(counts, ShareOf)
+                            IsOnlyLate(counts)
+                            && Array.TrueForAll(counts, one => !one.Real.HasFlag(RealValue.MayBeLower))
+                                ? "all, but late"
+                                : CellOf(counts, ShareOf)
                         ),
                     ]
-                ),
+                )
+                {
+                    Ranges = [.. seeds.Select(own => RangeOf(own, one => division(one) == label))],
+                },
                 fault,
                 Only(one => one.Workload),
                 Only(one => one.Region)
@@ -100,6 +117,14 @@ internal static class ServedRows
             );
         }
     }
+
+    private static string? RangeOf(Count[][] seeds, Predicate<Count> isInRow) =>
+        SeedRanges.OfShares([
+            .. seeds
+                .Select(counts => Array.FindAll(counts, isInRow))
+                .Where(own => own is [{ Real: RealValue.Same }, ..])
+                .Select(ShareOf),
+        ]);
 
     /// <summary>Returns the labels of the finest division that shows a difference and fits.</summary>
     private static Func<Count, string> ChooseDivision(Count[][] designs, string fault, int rowsMax)
@@ -149,22 +174,28 @@ internal static class ServedRows
     private static string[] LabelsOf(Count[][] designs, Func<Count, string> division) =>
         [.. designs.SelectMany(counts => counts).Select(division).Distinct(StringComparer.Ordinal)];
 
-    private static IEnumerable<Count> CountsOf(Design design, string id) =>
-        from run in design.Runs
-        from fault in run.Faults
-        where fault.Id == id && fault.Status != FaultStatus.NotApplied
-        from workload in run.Workloads
-        let isInDoubt = run.Headlines.Any(one =>
-            one is { IsInDoubt: true, Claim.Metric: "availability" } && one.Claim.Workload == workload.Name
-        )
-        from window in workload.Windows.Skip(1)
-        where window.Name == id
-        let calls = workload.Requests.CallTable.In(PeriodsOf(fault, window))
-        from region in window.Regions
-        from isRead in (bool[])[true, false]
-        let tally = calls.Where(kind => kind.Region == region.Region && kind.IsRead == isRead).Count()
-        where tally.Sent > 0
-        select new Count(workload.Name, region.Region, isRead, tally, isInDoubt);
+    private static Count[] CountsOf(RunResult run, string id) =>
+        [
+            .. from fault in run.Faults
+            where fault.Id == id && fault.Status != FaultStatus.NotApplied
+            from workload in run.Workloads
+            from window in workload.Windows.Skip(1)
+            where window.Name == id
+            let real = ClaimJudge.FindRealValue(
+                Served with
+                {
+                    Workload = workload.Name,
+                },
+                new(window.Start, window.End),
+                run.Gaps
+            )
+            let calls = workload.Requests.CallTable.In(PeriodsOf(fault, window))
+            from region in window.Regions
+            from isRead in (bool[])[true, false]
+            let tally = calls.Where(kind => kind.Region == region.Region && kind.IsRead == isRead).Count()
+            where tally.Sent > 0
+            select new Count(workload.Name, region.Region, isRead, tally, real),
+        ];
 
     /// <summary>Returns the time that the setup prints. The window of a restart also has its aftermath.</summary>
     private static IEnumerable<(SimTime Start, SimTime End)> PeriodsOf(
@@ -203,8 +234,12 @@ internal static class ServedRows
     private static Cell CellOf(Count[] counts, Func<IEnumerable<Count>, double> shareOf) =>
         counts is []
             ? Figures.Nothing
-            : HeadlineRow.Format(shareOf(counts), MetricUnit.Ratio)
-                + (Array.Exists(counts, one => one.IsInDoubt) ? "?" : "");
+            : HeadlineRow.Qualify(
+                HeadlineRow.Format(shareOf(counts), MetricUnit.Ratio),
+                shareOf(counts),
+                MetricUnit.Ratio,
+                counts.Aggregate(RealValue.Same, (all, one) => all | one.Real)
+            );
 
     /// <summary>The reads or the writes of one workload and region during a fault, in one run.</summary>
     private sealed record Count(
@@ -212,6 +247,6 @@ internal static class ServedRows
         string Region,
         bool IsRead,
         RequestTally Requests,
-        bool IsInDoubt
+        RealValue Real
     );
 }

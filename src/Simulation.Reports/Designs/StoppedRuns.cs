@@ -17,5 +17,5 @@ internal static class StoppedRuns
     public static string? DescribeMissing(Report report) =>
         report.MissingRuns == 0
             ? null
-            : $"only {report.Runs.Count} of {report.Runs.Count + report.MissingRuns} planned runs finished";
+            : $"only {report.JudgedRuns.Count} of {report.JudgedRuns.Count + report.MissingRuns} planned runs finished";
 }

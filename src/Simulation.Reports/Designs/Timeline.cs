@@ -3,7 +3,7 @@ using Simulation.Results.Running;
 
 namespace Simulation.Reports.Designs;
 
-/// <summary>The per-second client metrics of one design, pooled over all seeds.</summary>
+/// <summary>The per-second client metrics of one design.</summary>
 /// <param name="Seconds">One entry per second, from the start of the run.</param>
 internal sealed record Timeline(Design Design, IReadOnlyList<TimelineSecond> Seconds)
 {
@@ -14,7 +14,7 @@ internal sealed record Timeline(Design Design, IReadOnlyList<TimelineSecond> Sec
     {
         if (!report.Timelines.TryGetValue(workload, out IReadOnlyList<Timeline>? timelines))
         {
-            timelines = Join(report, workload);
+            timelines = Compute(report, workload);
             report.Timelines.Add(workload, timelines);
         }
 
@@ -32,69 +32,40 @@ internal sealed record Timeline(Design Design, IReadOnlyList<TimelineSecond> Sec
                 .Order(StringComparer.Ordinal),
         ];
 
-    private static List<Timeline> Join(Report report, string workload)
+    private static List<Timeline> Compute(Report report, string workload) =>
+        [
+            .. from design in report.Designs
+            from outcome in ClientView.OutcomesOf(design, workload)
+            select new Timeline(design, SecondsOf(outcome)),
+        ];
+
+    private static TimelineSecond[] SecondsOf(WorkloadOutcome outcome)
     {
-        List<Timeline> timelines = [];
-        foreach (Design design in report.Designs)
-        {
-            List<WorkloadOutcome> outcomes = ClientView.OutcomesOf(design, workload);
-            if (outcomes.Count > 0)
-            {
-                timelines.Add(new Timeline(design, Join(outcomes)));
-            }
-        }
-
-        return timelines;
+        Dictionary<int, int>? finishedBySecond =
+            outcome.Windows.Count > 0 && outcome.CountThroughput().HasFallenBehind
+                ? outcome
+                    .Requests.CallTable.InvokedIn(SimTime.Zero, SimTime.MaxValue)
+                    .Where(operation => operation.IsAnswered)
+                    .CountBy(operation => (int)operation.Ended.TotalSeconds)
+                    .ToDictionary()
+                : null;
+        return
+        [
+            .. outcome.Seconds.Select(
+                (one, second) =>
+                    new TimelineSecond(
+                        second,
+                        one.Succeeded,
+                        one.LatencyP50,
+                        one.LatencyP99,
+                        WindowPool.Regions(one.Regions)
+                    )
+                    {
+                        FinishedPerSecond = finishedBySecond?.GetValueOrDefault(second),
+                    }
+            ),
+        ];
     }
-
-    private static List<TimelineSecond> Join(List<WorkloadOutcome> outcomes)
-    {
-        bool hasFallenBehind = outcomes.Exists(one =>
-            one.Windows.Count > 0 && one.CountThroughput().HasFallenBehind
-        );
-        Dictionary<int, int>? finishedBySecond = hasFallenBehind
-            ? outcomes
-                .SelectMany(outcome => outcome.Requests.CallTable.InvokedIn(SimTime.Zero, SimTime.MaxValue))
-                .Where(operation => operation.IsAnswered)
-                .CountBy(operation => (int)operation.Ended.TotalSeconds)
-                .ToDictionary()
-            : null;
-        int length = outcomes.Max(outcome => outcome.Seconds.Count);
-        List<TimelineSecond> joined = new(length);
-        for (int second = 0; second < length; second++)
-        {
-            List<SecondOutcome> parts =
-            [
-                .. outcomes
-                    .Where(outcome => second < outcome.Seconds.Count)
-                    .Select(outcome => outcome.Seconds[second]),
-            ];
-            bool isSingle = outcomes.Count == 1;
-            IReadOnlyList<long> latencies = isSingle ? [] : LatenciesInSecond(outcomes, second);
-            joined.Add(
-                new TimelineSecond(
-                    second,
-                    (double)parts.Sum(part => part.Succeeded) / parts.Count,
-                    isSingle ? parts[0].LatencyP50 : WindowPool.Quantile(latencies, 50),
-                    isSingle ? parts[0].LatencyP99 : WindowPool.Quantile(latencies, 99),
-                    WindowPool.Regions(parts.SelectMany(part => part.Regions))
-                )
-                {
-                    FinishedPerSecond = (double?)finishedBySecond?.GetValueOrDefault(second) / parts.Count,
-                }
-            );
-        }
-
-        return joined;
-    }
-
-    private static IReadOnlyList<long> LatenciesInSecond(List<WorkloadOutcome> outcomes, int second) =>
-        RequestSelection.SortLatencies(
-            outcomes.ConvertAll(outcome => new RequestSelection(
-                outcome.Requests.CallTable,
-                [(SimTime.Zero + second.Seconds, SimTime.Zero + (second + 1).Seconds)]
-            ))
-        );
 }
 
 /// <summary>One second of a timeline.</summary>

@@ -1,4 +1,5 @@
 using Simulation.Checkers;
+using Simulation.Kernel;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 
@@ -7,21 +8,18 @@ namespace Simulation.Reports.Designs;
 /// <summary>Finds the expected models that held, although the store's guarantee is weaker.</summary>
 internal static class UnassuredPasses
 {
-    /// <summary>Returns at most one warning, which covers all designs.</summary>
+    /// <summary>Returns a warning for each such pass of a design.</summary>
     /// <remarks>A store that states no model may still satisfy one, so the warning claims no violation.</remarks>
-    public static IEnumerable<string> Of(Report report) =>
-        (
-            from design in report.Designs
-            from pass in PassesOf(design)
-            group design by pass into same
-            let designs = same.Distinct().ToList()
-            select (designs.Count == report.Designs.Count ? "" : $"For {Design.Names(designs)}: ")
-                + $"{same.Key.Model} held in these runs, but simlab knows no such guarantee of {same.Key.Store}. "
-                + "'simlab sweep' tries more seeds."
-        ).Take(1);
+    public static IEnumerable<RunWarning> Of(Design design) =>
+        PassesOf(design)
+            .Select(pass => new RunWarning(
+                "unassured-pass",
+                $"{pass.Model} held in these runs, but simlab knows no such guarantee of {pass.Store}.",
+                "'simlab sweep' tries more seeds."
+            ));
 
     private static IEnumerable<(string Store, string Model)> PassesOf(Design design) =>
-        from run in design.Runs
+        from run in design.Seeds
         from outcome in run.Models
         group (Run: run, Outcome: outcome) by outcome.Workload into same
         where same.All(one => one.Outcome.Judgement != Judgement.Failed)

@@ -52,13 +52,13 @@ internal sealed record WhiteBoxView(Design Design, IReadOnlyList<WhiteBoxOutcome
     /// <summary>Whether a guarantee was violated in a way that clients cannot detect.</summary>
     public bool HasHidden => Outcomes.Any(outcome => outcome.IsHidden);
 
-    /// <summary>Formats the number of violations of a guarantee per run, marked if some are hidden.</summary>
+    /// <summary>Formats the number of violations of a guarantee, marked if some are hidden.</summary>
     public string Cell(string guarantee)
     {
         List<WhiteBoxOutcome> own = [.. Outcomes.Where(outcome => outcome.Model == guarantee)];
         bool isHidden = own.Exists(outcome => outcome.IsHidden);
         return own.Count == 0
             ? Figures.Nothing
-            : Design.PerRun(own.Sum(outcome => outcome.Breaches)) + (isHidden ? " " + Unseen : "");
+            : Figures.Count(own.Sum(outcome => outcome.Breaches)) + (isHidden ? " " + Unseen : "");
     }
 }

@@ -1,4 +1,5 @@
 using Simulation.Histories;
+using Simulation.Kernel;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Topologies;
 using Simulation.Results.Running;
@@ -9,27 +10,22 @@ namespace Simulation.Reports.Designs;
 /// <summary>Caveats that a reader needs to interpret a workload's metrics.</summary>
 internal static class WorkloadNotes
 {
-    private const int PairsShown = 3;
     private const double ShownDifferenceMin = 0.001;
 
-    /// <summary>Returns the notes for a workload.</summary>
+    /// <summary>Returns the notes that appear beside a workload's table.</summary>
     public static IEnumerable<string> Of(Report report, string workload) =>
-        new[] { SizeNote(report, workload) }
-            .OfType<string>()
-            .Concat(Caveats(report, workload))
-            .Concat(
-                IsFirstWorkload(report, workload) ? report.Runs.SelectMany(run => run.Notes).Distinct() : []
-            );
+        SizeNote(report, workload) is { } size ? [size] : [];
 
-    /// <summary>Returns the notes without which a reader might misread the workload's metrics.</summary>
-    internal static IEnumerable<string> Caveats(Report report, string workload) =>
-        new[]
+    /// <summary>Returns the warnings without which a reader might misread the workload's metrics.</summary>
+    internal static IEnumerable<RunWarning> Caveats(Report report, string workload) =>
+        from one in new (string Id, string? Reason)[]
         {
-            NothingWrittenNote(report, workload),
-            FailedRunsNote(report, workload),
-            UnlinkedNote(report, workload),
-            LongestOutageNote(report, workload),
-        }.OfType<string>();
+            ("nothing-written", NothingWrittenNote(report, workload)),
+            ("requests-and-calls", FailedRunsNote(report, workload)),
+            ("longest-outage", LongestOutageNote(report, workload)),
+        }
+        where one.Reason is not null
+        select new RunWarning(one.Id, one.Reason);
 
     private static string? SizeNote(Report report, string workload)
     {
@@ -98,29 +94,6 @@ internal static class WorkloadNotes
             : null;
     }
 
-    /// <summary>Returns a note on regions without a link, for the first workload only.</summary>
-    private static string? UnlinkedNote(Report report, string workload)
-    {
-        if (!IsFirstWorkload(report, workload))
-        {
-            return null;
-        }
-
-        List<string> pairs =
-        [
-            .. report
-                .Runs.SelectMany(run => run.Unlinked)
-                .Distinct()
-                .Select(pair => $"{pair.One} and {pair.Other}"),
-        ];
-        string more =
-            pairs.Count > PairsShown ? $", and {Figures.Some(pairs.Count - PairsShown, "more pair")}" : "";
-        return pairs.Count == 0
-            ? null
-            : $"The topology has no link between {string.Join(", ", pairs.Take(PairsShown))}{more}: "
-                + $"messages use the default latency of {Figures.Length(DefaultLinks.LatencyAcrossRegions)}.";
-    }
-
     /// <summary>Returns the longest outage in each world, if the report includes a real system.</summary>
     private static string? LongestOutageNote(Report report, string workload)
     {
@@ -136,9 +109,6 @@ internal static class WorkloadNotes
             );
         return $"Longest time without a successful request: {string.Join(", ", worlds)}.";
     }
-
-    private static bool IsFirstWorkload(Report report, string workload) =>
-        report.Runs.SelectMany(run => run.Workloads).First().Name == workload;
 
     private static List<(RunResult Run, WorkloadOutcome Outcome)> Outcomes(Report report, string workload) =>
         [

@@ -9,9 +9,12 @@ namespace Simulation.Reports.Exporters;
 /// </summary>
 internal static class GitHubAnnotations
 {
-    /// <summary>Returns one annotation per finding, up to GitHub's limit.</summary>
+    /// <summary>Returns one annotation per finding and warning, up to GitHub's limit.</summary>
     public static string Write(Report report) =>
-        GitHubAnnotation.Write([.. Finding.Of(report).Select(finding => Of(finding, report))]);
+        GitHubAnnotation.Write([
+            .. Finding.Of(report).Select(finding => Of(finding, report)),
+            .. report.Warnings.Select(one => new GitHubAnnotation(true, "", 0, 0, one.Warning.Id, one.Text)),
+        ]);
 
     private static GitHubAnnotation Of(Finding finding, Report report)
     {

@@ -58,6 +58,24 @@ internal static class JUnitXml
             };
         }
 
+        if (report.Warnings.Count > 0)
+        {
+            yield return new TestSuite(
+                $"{report.Scenario} warnings",
+                [
+                    .. report.Warnings.GroupBy(
+                        one => one.Warning.Id,
+                        (id, same) =>
+                            new TestCase(id, Judgement.Held, "", "")
+                            {
+                                Output = string.Concat(same.Select(one => one.Text + "\n")),
+                            },
+                        StringComparer.Ordinal
+                    ),
+                ]
+            );
+        }
+
         if (Unfinished(prefix + report.Scenario, report) is { } unfinished)
         {
             yield return unfinished;

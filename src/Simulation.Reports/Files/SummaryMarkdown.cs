@@ -13,9 +13,9 @@ internal static class SummaryMarkdown
     public static string Write(Report report, IReadOnlyList<(string File, string Title)> charts) =>
         $"# {MarkdownText.Of(report.Title)}\n\n"
         + $"{MarkdownText.CodeSpan(report.Scenario)} - exit {(int)report.Exit}: "
-        + $"{Verdicts.DescribeExitCode(report.Exit, report.Runs)} {Figures.Some(report.Runs.Count, "run")}, "
+        + $"{Verdicts.DescribeExitCode(report.Exit, report.JudgedRuns)} {Figures.Some(report.JudgedRuns.Count, "run")}, "
         + $"seeds {string.Join(' ', report.Seeds)}.\n\n"
-        + string.Concat(VerdictLimits.Of(report).Select(sentence => MarkdownText.Of(sentence) + "\n\n"))
+        + (PassingDesigns.Describe(report) is { } passing ? MarkdownText.Of(passing) + "\n\n" : "")
         + MarkdownRenderer.Render(
             RunDocument.Of(
                 report,

@@ -11,9 +11,10 @@ internal static class HeadlineJson
             .With("key", headline.Key)
             .With("label", headline.Label)
             .With("unit", NameOf(headline.Unit))
-            .With("value", headline.Value)
+            .With("value", headline.Real == RealValue.Unknown ? null : headline.Value)
             .WithOnly(headline.Text is not null, "text", headline.Text)
-            .WithOnly(headline.IsLowerBound, "is_lower_bound", true)
+            .WithOnly(headline.IsLowerBound || headline.Real == RealValue.MayBeHigher, "is_lower_bound", true)
+            .WithOnly(headline.Real == RealValue.MayBeLower, "is_upper_bound", true)
             .WithOnly(headline.IsInDoubt, "is_in_doubt", true);
 
     public static JsonMap Of(FailureOutcome failure) =>

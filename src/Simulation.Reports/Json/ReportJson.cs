@@ -35,15 +35,30 @@ internal static class ReportJson
     /// <summary>Returns the verdict, the pooled metrics of each design, and every run.</summary>
     public static JsonMap Of(Report report) =>
         (report.MissingRuns > 0 ? new JsonMap().With("missing_runs", report.MissingRuns) : new JsonMap())
-            .With("comparison", RunJson.ToJsonList(ClientView.Of(report), ToJson))
+            .With("comparison", RunJson.ToJsonList(ClientView.Pooled(report), ToJson))
+            .WithOnly(
+                report.Seeds.Count > 1,
+                "designs",
+                RunJson.ToJsonList(report.Designs, design =>
+                    new JsonMap()
+                        .With("cell", RunJson.CellJson(design.Runs[0]))
+                        .With("exit", (int)Verdicts.Exit(design.Seeds))
+                )
+            )
             .With("exit", (int)report.Exit)
             .With("format", Format)
             .With("id", report.Id)
             .With(ModelVersionKey, ModelVersion.Current)
-            .With("runs", RunJson.ToJsonList(report.Runs, RunJson.Of))
+            .WithOnly(
+                report.OtherSeeds.Count > 0,
+                "other_seeds",
+                RunJson.ToJsonList(report.OtherSeeds, RunJson.SummaryOf)
+            )
+            .With("runs", RunJson.ToJsonList(report.StoredRuns, RunJson.Of))
             .With("scenario", report.Scenario)
-            .With("seeds", report.Seeds.Select(seed => (object?)seed))
-            .With("title", report.Title);
+            .With("seeds", report.StoredRuns.Select(run => (object?)run.Seed).Distinct())
+            .With("title", report.Title)
+            .With("warnings", RunJson.ToJsonList(report.Warnings, one => one.ToJson()));
 
     private static JsonMap ToJson(ClientView view) =>
         new JsonMap()

@@ -76,6 +76,18 @@ internal static class RunJson
             )
             .WithOnly(run.Writes.Count > 0, "writes", ToJsonList(run.Writes, WritesJson.Of));
 
+    /// <summary>Returns the verdicts and headlines of a run that is not stored.</summary>
+    public static JsonMap SummaryOf(RunResult run) =>
+        new JsonMap()
+            .With("cell", CellJson(run))
+            .With("exit", (int)Verdicts.Exit([run]))
+            .With("expectations", ToJsonList(run.Expectations, ExpectationJson))
+            .With(
+                "headlines",
+                ToJsonList([.. run.Headlines.UnionBy(run.TableHeadlines, one => one.Key)], HeadlineJson.Of)
+            )
+            .With("seed", run.Seed);
+
     private static JsonMap EnvironmentOf(RunResult run) =>
         new JsonMap()
             .With("seed", run.Seed)

@@ -92,7 +92,7 @@ internal static partial class FaultSentences
         ["cache-expire"] = ("Entries of {0} expire", null),
         ["replication-lag"] = ("Replication is delayed on {0}", "The replication delay ends"),
         ["fail-back"] = ("A failback of the primary is requested", null),
-        ["load-spike"] = ("The request rate of {0} changes", "The request rate of {0} is back to normal"),
+        ["load-spike"] = ("The request rate of {0} rises", "The request rate of {0} is back to normal"),
         ["retry-storm"] = (
             "The clients of {0} start to retry without backoff",
             "The clients retry as before"

@@ -118,7 +118,9 @@ internal static class PlaybackJson
             .With("during", expectation.Part)
             .With("judgement", RunJson.Word(expectation.Judgement))
             .With("was", expectation.Was)
-            .With("rounded", expectation.ShortWas);
+            .With("rounded", expectation.ShortWas)
+            .WithOnly(expectation.Claim.NeedsOneSeed, "needs_one_seed", true)
+            .WithOnly(expectation.LacksEvidence, "lacks_evidence", true);
 
     private static JsonMap ToJson(Finding finding) =>
         new JsonMap()

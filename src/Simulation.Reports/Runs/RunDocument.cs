@@ -69,7 +69,7 @@ internal static class RunDocument
             In(Formats.Html, CausesBlocks.Folded),
             In(Formats.Full, ScriptBlocks.ErrorSection),
             In(Formats.Text, WarningBlocks.Stopped),
-            In(Formats.Terminal, WarningBlocks.Of),
+            In(Formats.All, WarningBlocks.Of),
             Drawn("topology", "Topology", TopologySection.Write),
             .. isLead[false].Where(IsTopology),
             In(Formats.Full, _ => AssumptionView.Section(AssumptionView.Of(report))),
@@ -112,12 +112,14 @@ internal static class RunDocument
             "Runs",
             [
                 new ReportTable([
-                    Column.Text("run", report.Runs, run => Cell.Code(run.Id)),
-                    Column.Text("design", report.Runs, run => Design.TitleOf(run)),
-                    Column.Numbers("seed", report.Runs, run => $"{run.Seed}"),
-                    Column.Numbers("events", report.Runs, run => Figures.Count(run.EventCount)),
-                    Column.Text("fingerprint", report.Runs, run => Cell.Code(Figures.Hash(run.Fingerprint))),
-                    Column.Text("load fingerprint", report.Runs, run =>
+                    Column.Text("run", report.StoredRuns, run => Cell.Code(run.Id)),
+                    Column.Text("design", report.StoredRuns, run => Design.TitleOf(run)),
+                    Column.Numbers("seed", report.StoredRuns, run => $"{run.Seed}"),
+                    Column.Numbers("events", report.StoredRuns, run => Figures.Count(run.EventCount)),
+                    Column.Text("fingerprint", report.StoredRuns, run =>
+                        Cell.Code(Figures.Hash(run.Fingerprint))
+                    ),
+                    Column.Text("load fingerprint", report.StoredRuns, run =>
                         Cell.Code(Figures.Hash(run.LoadFingerprint))
                     ),
                 ]),

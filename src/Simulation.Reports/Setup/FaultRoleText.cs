@@ -62,7 +62,7 @@ internal static class FaultRoleText
             .Take(AlternativesMax)
             .Select(same => $"{same.Key.Text}{ScopeOf([.. same], all)}{same.Key.Rest}.");
 
-    /// <summary>Names some runs, as in <c> for quorum, and for raft in 1 of 3 seeds</c>. Empty for all.</summary>
+    /// <summary>Names the designs of some runs, as in <c> for quorum</c>. Empty for all.</summary>
     private static string ScopeOf(RunResult[] some, RunResult[] all)
     {
         if (some.Length == all.Length)
@@ -70,34 +70,15 @@ internal static class FaultRoleText
             return "";
         }
 
-        IReadOnlyList<Design> designs = Design.Group(all);
-        IReadOnlyList<CellValue>[] cells = [.. designs.Select(design => design.Cell)];
-        List<string> parts = [];
-        foreach (
-            var same in Design
-                .Group(some)
-                .GroupBy(design =>
-                    (Some: design.Runs.Count, All: designs.First(one => one.Label == design.Label).Runs.Count)
-                )
-                .OrderByDescending(same => same.Key.Some)
-        )
-        {
-            IReadOnlyList<CellValue>[] own = [.. same.Select(design => design.Cell)];
-            string? found = BuiltDesign.NameOf(own, cells);
-            string name = found ?? $"{own.Length} of {designs.Count} designs";
+        IReadOnlyList<CellValue>[] own = [.. some.Select(run => run.Cell)];
+        string? name = BuiltDesign.NameOf(own, [.. all.Select(run => run.Cell)]);
 
-            // A design's name can be any word, so it needs its noun.
-            string noun =
-                found is null || own[0] is not [{ Key: "design" }] ? ""
-                : own.Length == 1 ? "design "
-                : "designs ";
-            parts.Add(
-                (same.Count() < designs.Count ? $" for {noun}{name}" : "")
-                    + (same.Key.Some < same.Key.All ? $" in {same.Key.Some} of {same.Key.All} seeds" : "")
-            );
-        }
-
-        return string.Join(", and", parts);
+        // A design's name can be any word, so it needs its noun.
+        string noun =
+            name is null || own[0] is not [{ Key: "design" }] ? ""
+            : own.Length == 1 ? "design "
+            : "designs ";
+        return $" for {noun}{name ?? $"{own.Length} of {all.Length} designs"}";
     }
 
     /// <summary>Returns the share of the keys that are hit, as a range if runs or workloads differ.</summary>

@@ -28,6 +28,7 @@ internal static class RunSetup
         ];
         return new([
             .. LabelledLine.Under("System", SystemLines.Components(designs, isFull)),
+            .. LabelledLine.Under("", SystemNotes.Of(report)),
             .. LabelledLine.Under("Load", SystemLines.Workloads(designs, isFull)),
             .. DescribeFaults(report, isFull)
                 .Select((line, index) => index == 0 ? line with { Label = "Faults" } : line),
@@ -130,8 +131,8 @@ internal static class RunSetup
             report,
             from one in applied
             from fault in one.Run.Topology?.Faults ?? []
-            where fault.Id == id && fault.Delay is not null
-            select (one.Run, $"by {fault.Delay}")
+            where fault.Id == id && (fault.Delay is not null || fault.LoadFactor is not null)
+            select (one.Run, fault.Delay is null ? $"by a factor of {fault.LoadFactor}" : $"by {fault.Delay}")
         );
         string what = ByDesign(report, applied.Zip(texts, (one, text) => (one.Run, text.What)))
             ?? $"{runs[0].Fault.Kind}, whose target varies by run";

@@ -17,13 +17,13 @@ internal static class ClosingSection
             _ => new("Failed", Tone.Bad),
         };
         string meaning = Prose.Sentence(
-            $"{Verdicts.DescribeExitCode(facts.Exit, report.Runs).TrimEnd('.')} (exit code {(int)facts.Exit})"
+            $"{Verdicts.DescribeExitCode(facts.Exit, report.JudgedRuns).TrimEnd('.')} (exit code {(int)facts.Exit})"
         );
         page.Gap();
         page.Labelled(
             verdict,
             meaning
-                + string.Concat(VerdictLimits.Of(report).Select(sentence => " " + sentence))
+                + (PassingDesigns.Describe(report) is { } passing ? " " + passing : "")
                 + (
                     report.Runs.All(run => run.IsRepeatable)
                         ? ""

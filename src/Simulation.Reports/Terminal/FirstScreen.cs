@@ -29,19 +29,9 @@ internal static class FirstScreen
     private static Section? Results(Report report) =>
         ResultsView.Of(report, isBrief: true) is not { } view
             ? null
-            : new Section(
-                "Results",
-                [
-                    view.Grid.ToTable("metric"),
-                    new Paragraph(view.EqualValues),
-                    new Paragraph(HeadlineRow.LegendOf(view.Shown), Tone.Quiet),
-                ]
-            )
+            : new Section("Results", [view.Grid.ToTable("metric"), new Paragraph(view.EqualValues)])
             {
-                Subtitle =
-                    report.Seeds.Count > 1
-                        ? $"over {report.Seeds.Count} seeds; counts are means per run"
-                        : "",
+                Subtitle = view.Caption,
             };
 
     private static IReadOnlyList<Line> Why(Report report)
@@ -54,10 +44,7 @@ internal static class FirstScreen
 
         Page page = new();
         page.Gap();
-        page.Add(
-            new Span("Why", Tone.Heading),
-            new Span(report.Seeds.Count > 1 ? "   times and numbers are those of one seed" : "", Tone.Quiet)
-        );
+        page.Add(new Span("Why", Tone.Heading));
         string[] labels = [.. reasons.Take(ReasonsMax).Select(one => LabelOf(report, one.Designs))];
         int longest = labels.Max(label => label.Length);
         foreach ((string label, DesignReason reason) in labels.Zip(reasons))

@@ -17,7 +17,7 @@ internal static class HeadingSection
     {
         page.Sentence(0, $"{report.Title} ({RunSetup.DescribeRuns(report)})", Tone.Heading);
         page.Labelled(RunSetup.Of(report, isFull: !isBrief));
-        if (!isBrief || report.Runs.Count < facts.Planned)
+        if (!isBrief || report.JudgedRuns.Count < facts.Planned)
         {
             WriteProgress(page, report, facts);
         }
@@ -27,7 +27,7 @@ internal static class HeadingSection
 
     public static void WriteDeterminismViolations(Page page, Report report)
     {
-        foreach (string offence in report.Runs.SelectMany(run => run.Offences).Distinct())
+        foreach (string offence in report.JudgedRuns.SelectMany(run => run.Offences).Distinct())
         {
             page.Sentence(2, "not deterministic: " + offence, Tone.Bad);
         }
@@ -42,12 +42,12 @@ internal static class HeadingSection
 
     private static void WriteProgress(Page page, Report report, TerminalFacts facts)
     {
-        string bar = facts.HasBar ? ProgressBar(report.Runs.Count, facts.Planned) + " " : "";
+        string bar = facts.HasBar ? ProgressBar(report.JudgedRuns.Count, facts.Planned) + " " : "";
         page.Add(
             new Span("  "),
-            new Span(bar, report.Runs.Count == facts.Planned ? Tone.Good : Tone.Doubtful),
+            new Span(bar, report.JudgedRuns.Count == facts.Planned ? Tone.Good : Tone.Doubtful),
             new Span(
-                $"{report.Runs.Count}/{facts.Planned}   {DescribeSpeed(report, facts.Elapsed)}",
+                $"{report.JudgedRuns.Count}/{facts.Planned}   {DescribeSpeed(report, facts.Elapsed)}",
                 Tone.Quiet
             )
         );
@@ -55,7 +55,9 @@ internal static class HeadingSection
 
     private static string DescribeSpeed(Report report, TimeSpan? elapsed)
     {
-        double simulated = report.Runs.Where(run => run.IsRepeatable).Sum(run => run.Duration.TotalSeconds);
+        double simulated = report
+            .JudgedRuns.Where(run => run.IsRepeatable)
+            .Sum(run => run.Duration.TotalSeconds);
         if (simulated == 0)
         {
             return "in real time";
@@ -68,7 +70,7 @@ internal static class HeadingSection
         }
 
         string seconds = took.TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture);
-        if (report.Runs.Any(run => !run.IsRepeatable))
+        if (report.JudgedRuns.Any(run => !run.IsRepeatable))
         {
             return $"{of}, and the rest in real time, in {seconds}s";
         }

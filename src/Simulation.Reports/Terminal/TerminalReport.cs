@@ -19,7 +19,7 @@ internal static class TerminalReport
         Page page = new() { Width = facts.Width };
         page.Sentence(
             0,
-            $"{report.Scenario}: exit {(int)facts.Exit}, {Verdicts.DescribeExitCode(facts.Exit, report.Runs)}",
+            $"{report.Scenario}: exit {(int)facts.Exit}, {Verdicts.DescribeExitCode(facts.Exit, report.JudgedRuns)}",
             Tone.Heading
         );
         HeadingSection.WriteDeterminismViolations(page, report);

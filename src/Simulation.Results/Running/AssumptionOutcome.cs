@@ -31,6 +31,9 @@ internal sealed record AssumptionOutcome(
     /// </summary>
     public long Count { get; init; }
 
+    /// <inheritdoc cref="ModelAssumption.Phrase"/>
+    public string? Phrase { get; init; }
+
     /// <summary>Whether clients left their region, which the real ones do not.</summary>
     public bool IsOfOtherRegion => Id == ModelAssumption.OtherRegion;
 }

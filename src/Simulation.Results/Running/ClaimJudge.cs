@@ -37,7 +37,9 @@ internal static class ClaimJudge
         "To limit the requests, add the filter 'of=requests', as in 'availability(of=requests)'. "
         + "To limit single calls, add 'of=calls'.";
 
-    /// <summary>Returns the verdict. A pass can become unknown, and so can the failure of a distorted value.</summary>
+    /// <summary>
+    /// Returns the verdict. A pass can become unknown, and so can a failure that the real product might not have.
+    /// </summary>
     /// <param name="measured">The result of comparing the measured value with the claim's bound.</param>
     public static Ruling Decide(
         Claim claim,
@@ -51,6 +53,14 @@ internal static class ClaimJudge
         if (measured != Judgement.Unknown && FindDistortion(claim, evidence, all) is { } distortion)
         {
             return new(Judgement.Unknown, Objection.Misleading, distortion.Because);
+        }
+
+        if (
+            measured == Judgement.Failed
+            && Array.Find(all, one => one.IsModelGap && one.Excuses(claim, evidence)) is { } gap
+        )
+        {
+            return new(Judgement.Unknown, Objection.Gap, gap.Because);
         }
 
         if (measured != Judgement.Held)
@@ -74,7 +84,22 @@ internal static class ClaimJudge
             claim ?? check.Claim,
             check.Judgement,
             check.Evidence,
-            run.MetricDoubts.Where(doubt => doubt.IsModelGap || doubt.IsDistortion)
+            // A gap cannot excuse a failure that was complete before the run met it.
+            run.MetricDoubts.Where(doubt =>
+                doubt.IsDistortion
+                || (
+                    doubt.IsModelGap
+                    && !(
+                        check
+                            is {
+                                Judgement: Judgement.Failed,
+                                IsAtFirstOfMany: false,
+                                Claim.Subjects: not Subjects.Service
+                            }
+                        && check.At < doubt.Start
+                    )
+                )
+            )
         )
             is { Objection: not Objection.None } ruling
             ? (ruling.Objection == Objection.Untested ? check.WithValue(null) : check) with
@@ -93,6 +118,15 @@ internal static class ClaimJudge
     /// <summary>Returns the gap that would keep a claim about a whole run from passing, or null.</summary>
     public static MetricDoubt? FindGap(Claim claim, IEnumerable<MetricDoubt> doubts) =>
         doubts.FirstOrDefault(doubt => doubt.IsModelGap && doubt.BearsOn(claim, Evidence.WholeRun));
+
+    /// <summary>Returns the directions in which some gaps can move a metric.</summary>
+    public static RealValue FindRealValue(Claim metric, Evidence evidence, IEnumerable<MetricDoubt> gaps)
+    {
+        bool CanCross(Bounds bounds) =>
+            gaps.Any(gap => gap.BearsOn(metric with { Bounds = bounds }, evidence));
+        return (CanCross(Bounds.Upper) ? RealValue.MayBeHigher : RealValue.Same)
+            | (CanCross(Bounds.Lower) ? RealValue.MayBeLower : RealValue.Same);
+    }
 
     /// <summary>Returns the doubt that keeps a claim from both passing and failing, or null.</summary>
     public static MetricDoubt? FindDistortion(

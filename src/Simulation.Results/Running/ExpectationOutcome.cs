@@ -111,6 +111,9 @@ public sealed record ExpectationOutcome(
     /// <summary>The number behind <see cref="Was"/>, or null. Only failures and their repeats have one.</summary>
     internal NoisyValue? Amount { get; init; }
 
+    /// <summary>The duration of the longer run that decided a bound on the RTO, or null if this run did.</summary>
+    internal SimDuration? LongerRun { get; init; }
+
     /// <summary>Which faults the failure needs, or null if that was not tested.</summary>
     internal BlameOutcome? Blame { get; init; }
 

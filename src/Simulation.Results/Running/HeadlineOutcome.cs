@@ -47,17 +47,22 @@ public sealed record HeadlineOutcome(string Key, string Label, MetricUnit Unit)
     /// <summary>Whether the real value may differ, or the run did not observe enough for a check of it.</summary>
     internal bool IsInDoubt { get; init; }
 
-    /// <summary>Whether an expectation of the metric did not pass. Pooled over seeds, whether any did not.</summary>
+    /// <summary>What the number says about the real product, given the known gaps that the run met.</summary>
+    internal RealValue Real { get; init; }
+
+    /// <summary>
+    /// Whether an expectation of the metric did not pass. In a report, whether it did not in some seed.
+    /// </summary>
     internal bool HasFailed { get; init; }
+
+    /// <summary>The lowest and the highest value of a report's seeds if they are far apart, or null.</summary>
+    internal string? Range { get; init; }
 
     /// <summary>The value that failed an expectation, if a shorter period than that of the value decided.</summary>
     internal double? DecidingValue { get; init; }
 
     /// <summary>Whether the value is an RTO that did not end, with too many failures before any fault.</summary>
     internal bool CouldNotEnd { get; init; }
-
-    /// <summary>Whether the value is a latency that is in doubt only because many requests failed.</summary>
-    internal bool IsDoubtOfFailures { get; init; }
 
     /// <summary>Whether a number above zero shows wrong data that a design may allow, such as stale reads.</summary>
     internal bool IsWeakAnomaly { get; init; }
@@ -124,3 +129,13 @@ public sealed record SeriesOutcome(
 /// <param name="Component">The component's name.</param>
 /// <param name="Events">At least one event, in chronological order.</param>
 public sealed record EventsOutcome(string Component, IReadOnlyList<Happening> Events);
+
+/// <summary>How the real product's value relates to a simulated one.</summary>
+[Flags]
+internal enum RealValue
+{
+    Same = 0,
+    MayBeHigher = 1,
+    MayBeLower = 2,
+    Unknown = MayBeHigher | MayBeLower,
+}

@@ -18,6 +18,9 @@ internal sealed record LoadOutcome(
     IReadOnlyList<BacklogLoad> Backlogs
 )
 {
+    /// <summary>The components that the load reaches and that have no running process at the end.</summary>
+    public IReadOnlyList<string> LostComponents { get; init; } = [];
+
     /// <summary>The names of the nodes that have a process.</summary>
     public IReadOnlyList<string> Hosts { get; init; } = [];
 }

@@ -116,7 +116,7 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         leader = leadership?.Leaders.FirstOrDefault(one => one.Node == call.Target?.Node) ?? leader;
         if (leader is not null && FindLeaderCut(call, leader, leadership!) is { } leaderCut)
         {
-            return leaderCut;
+            return FindLostSuccessor(call, leaderCut.Fault!) ?? leaderCut;
         }
 
         ProcessRef? target = call.Target ?? leader;
@@ -300,13 +300,15 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         }
 
         List<ProcessRef> members = call.Replicas;
-        int reachable = members.Count(member => !cut.Cuts(call.Caller, member));
+        List<ProcessRef> near = members.FindAll(member => !cut.Cuts(call.Caller, member));
+        int reachable = near.Count(member => history.OutageOf(member, call.Middle, call.Middle) is null);
         string replicas = FormattableString.Invariant($"{reachable} of {members.Count} replicas");
         string word = LeaderWord(call);
         return reachable == 0
             ? null
             : new(
-                $"{word} unreachable from {ShortSourceOf(call.Caller)}",
+                $"{word} unreachable from {ShortSourceOf(call.Caller)}"
+                    + (reachable < near.Count ? $", {near.Count - reachable} down" : ""),
                 $"{SourceOf(call.Caller)} could reach {replicas} of {call.Place}, but not its {word},",
                 new Overlap(cut, leadership),
                 cut
@@ -315,6 +317,20 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
                 IsolatedCaller = IsolatedCaller(call, cut, leader),
             };
     }
+
+    /// <summary>Finds the outage of a leader that had served the caller's side of a partition.</summary>
+    private Condition? FindLostSuccessor(GroupCall call, FaultFootprint cut) =>
+        (
+            from member in call.Replicas
+            let outage = history.OutageOf(member, call.Middle, call.Middle)
+            where outage?.Start > cut.Start && !cut.Cuts(call.Caller, member)
+            where
+                IsLeader(
+                    member,
+                    history.LeadershipOf(member, call.Partition, outage.Start - new SimDuration(1))
+                )
+            select FindOutage(call, member, isLeader: false)
+        ).FirstOrDefault();
 
     private string? IsolatedCaller(GroupCall call, FaultFootprint cut, ProcessRef target) =>
         groups.Of(call.Caller).Component is { Length: > 0 } component && cut.Isolates(call.Caller, target)

@@ -32,6 +32,10 @@ internal sealed class ClientHeadlines(WorkloadOutcome workload, RunMeasurements 
         }
 
         HeadlineOutcome stale = Measure("stale reads", "stale_reads") with { IsWeakAnomaly = true };
+        HeadlineOutcome applied = Measure("failed writes that took effect", FailedWrites.Metric.Name) with
+        {
+            LeadsAbove = 0,
+        };
         HeadlineOutcome aborted = Measure("aborted transactions", "aborted") with { LeadsAbove = 0 };
         return
         [
@@ -41,6 +45,7 @@ internal sealed class ClientHeadlines(WorkloadOutcome workload, RunMeasurements 
             Measure("p50 latency", "latency", Aggregate.P50),
             .. Tail(),
             .. stale.Value is null ? (HeadlineOutcome[])[] : [stale],
+            .. applied.Value is null ? (HeadlineOutcome[])[] : [applied],
             .. HasScript && aborted.Value is 0 ? (HeadlineOutcome[])[] : [aborted],
         ];
     }

@@ -12,9 +12,11 @@ internal sealed class HeadlineDoubts(ScenarioCell cell, RunResult run)
     public IEnumerable<HeadlineOutcome> Mark(IEnumerable<HeadlineOutcome> values, WorkloadOutcome workload) =>
         values.Select(one => Mark(one, workload));
 
-    /// <summary>Returns whether a gap bears on a metric in a window.</summary>
-    public bool BearOn(Claim claim, Window? window) =>
-        window is { } period && ObjectsTo(claim, new(period.Start, period.End));
+    /// <summary>Marks a metric with what the gaps in its window can change.</summary>
+    public HeadlineOutcome Mark(HeadlineOutcome value, Window? window) =>
+        window is { } period
+            ? Mark(value, new Simulation.Results.Running.Evidence(period.Start, period.End))
+            : value;
 
     /// <summary>Marks the value of an expectation that did not pass, or whose pass became unknown.</summary>
     public HeadlineOutcome WithVerdict(HeadlineOutcome value, WindowedExpectation expectation) =>
@@ -34,7 +36,7 @@ internal sealed class HeadlineDoubts(ScenarioCell cell, RunResult run)
                     DecidingValue = (double)number.Value,
                 },
             { Objection: Objection.None } => value with { HasFailed = true },
-            _ => value with { HasFailed = true, IsInDoubt = true, IsDoubtOfFailures = false },
+            _ => value with { HasFailed = true, IsInDoubt = true },
         };
 
     private HeadlineOutcome Mark(HeadlineOutcome value, WorkloadOutcome workload)
@@ -48,13 +50,15 @@ internal sealed class HeadlineDoubts(ScenarioCell cell, RunResult run)
                     Latencies = value.Claim.IsDuration ? calls : null,
                 }
                 : new(whole.Start, whole.End);
-        return value with
-        {
-            IsInDoubt = ObjectsTo(value.Claim, evidence),
-            IsDoubtOfFailures = !ObjectsTo(value.Claim, evidence with { Latencies = null }),
-        };
+        return Mark(value, evidence);
     }
 
-    private bool ObjectsTo(Claim claim, Simulation.Results.Running.Evidence evidence) =>
-        ClaimJudge.Decide(claim, Judgement.Held, evidence, run.Gaps).Objection != Objection.None;
+    private HeadlineOutcome Mark(HeadlineOutcome value, Simulation.Results.Running.Evidence evidence) =>
+        value with
+        {
+            IsInDoubt =
+                ClaimJudge.Decide(value.Claim, Judgement.Held, evidence, run.Gaps).Objection
+                != Objection.None,
+            Real = ClaimJudge.FindRealValue(value.Claim, evidence, run.Gaps),
+        };
 }

@@ -1,5 +1,6 @@
 using Simulation.Checkers;
 using Simulation.Components;
+using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -91,7 +92,7 @@ internal sealed class HeadlineMeasurer
             TableHeadlines = [.. new TableHeadlines(cell, result, measurer._measured).Measure(facts.Series)],
             Series = [.. measurer._series.Values],
             ListedEvents = measurer._events,
-            Notes = [.. result.Notes.Union(measurer._notes, StringComparer.Ordinal)],
+            Warnings = [.. result.Warnings.Union(RunWarning.All("late-successes", measurer._notes))],
         };
     }
 
@@ -240,23 +241,25 @@ internal sealed class HeadlineMeasurer
             window is { } known && known.Start < known.End
                 ? expression.Evaluate(MeasurementsFor(expression), known)
                 : default;
-        return OwnedBy(_cell.OwnerOf(expression.Call) ?? claim.Component, outcome) with
-        {
-            Claim =
-                window?.Start <= _measured.Start && window?.End >= _measured.End
-                    ? claim
-                    : claim with
-                    {
-                        IsPartial = true,
-                    },
-            Fault = claim is { IsPartial: true, Region: null } ? null : window?.Fault,
-            Unit = expression.ResultUnit,
-            Value = value,
-            Text = measured is MetricReading.Endless ? DeclaredHeadline.Never : null,
-            IsLowerBound = measured is MetricReading.AtLeast,
-            IsTotal = expression.IsTotal,
-            IsInDoubt = _doubts.BearOn(claim, window),
-        };
+        return _doubts.Mark(
+            OwnedBy(_cell.OwnerOf(expression.Call) ?? claim.Component, outcome) with
+            {
+                Claim =
+                    window?.Start <= _measured.Start && window?.End >= _measured.End
+                        ? claim
+                        : claim with
+                        {
+                            IsPartial = true,
+                        },
+                Fault = claim is { IsPartial: true, Region: null } ? null : window?.Fault,
+                Unit = expression.ResultUnit,
+                Value = value,
+                Text = measured is MetricReading.Endless ? DeclaredHeadline.Never : null,
+                IsLowerBound = measured is MetricReading.AtLeast,
+                IsTotal = expression.IsTotal,
+            },
+            window
+        );
     }
 
     /// <summary>Adds the value and the series of an expectation's metric, and returns the keys of its values.</summary>

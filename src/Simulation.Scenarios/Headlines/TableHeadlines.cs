@@ -118,14 +118,16 @@ internal sealed class TableHeadlines(ScenarioCell cell, RunResult run, Window me
         MetricExpression expression = new(call, MetricCatalog.Find(metric)!.Unit);
         Claim claim = Claims.Of(call, expression.Unit);
         bool isEndless = value.AtLeast is double.PositiveInfinity;
-        return new(expression.Text, expression.Label, expression.Unit)
-        {
-            Claim = claim,
-            Value = isEndless ? null : value.Value ?? value.AtLeast,
-            Text = isEndless ? DeclaredHeadline.Never : null,
-            IsLowerBound = value is { Value: null, AtLeast: not null } && !isEndless,
-            IsInDoubt = _doubts.BearOn(claim, measured),
-        };
+        return _doubts.Mark(
+            new HeadlineOutcome(expression.Text, expression.Label, expression.Unit)
+            {
+                Claim = claim,
+                Value = isEndless ? null : value.Value ?? value.AtLeast,
+                Text = isEndless ? DeclaredHeadline.Never : null,
+                IsLowerBound = value is { Value: null, AtLeast: not null } && !isEndless,
+            },
+            measured
+        );
     }
 
     /// <summary>Returns the busiest member's share of each component's load. A fault makes any load uneven.</summary>

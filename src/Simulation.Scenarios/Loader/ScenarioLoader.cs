@@ -146,15 +146,22 @@ public sealed class ScenarioLoader
         bool isStored = ResolvedScenario.IsStoredIn(file);
         bool isWholeMatrix = !isStored && (map["matrix"] is null || sets.Length == 0);
         bool isPart = sets.Length + changes.Length > 0 || map[ScriptReader.Key] is YamlMap;
-        IEnumerable<Problem> unused =
-            _problems.HasErrors ? []
-            : isWholeMatrix
-                ? _unusedOptions
-                    .Warnings.Concat(_unusedComponents.Warnings)
-                    .Concat(isPart ? [] : _unusedScripts.Problems)
-            : _unusedOptions.Warnings.Where(one => one.Where.IsOutside);
+        Problem[] unused = _problems.HasErrors
+            ? []
+            :
+            [
+                .. isStored
+                    ? []
+                    : JudgeIdleKeys(file, text, isChanged: sets.Length + changes.Length > 0, isWholeMatrix),
+                .. isWholeMatrix
+                    ? _unusedComponents.Warnings.Concat(isPart ? [] : _unusedScripts.Problems)
+                    : [],
+            ];
         foreach (
-            Problem problem in _problems.PerCell.Resolve(isWholeMatrix).Concat(unused).Concat(_changes.Misses)
+            Problem problem in _problems
+                .PerCell.Resolve(isWholeMatrix)
+                .Concat(unused.Where(one => !one.IsAdvice || _options.IsDerived || _options.IsStored))
+                .Concat(_changes.Misses)
         )
         {
             _problems.Add(problem);
@@ -167,6 +174,44 @@ public sealed class ScenarioLoader
             (map["name"] as YamlScalar)?.Text ?? "",
             IgnoredInput.AddTo(bound, unused, isWholeMatrix)
         );
+    }
+
+    /// <summary>
+    /// Refuses each key that no cell of the file as written uses. A key that an override has set or made idle is
+    /// dropped.
+    /// </summary>
+    private IEnumerable<Problem> JudgeIdleKeys(string file, string text, bool isChanged, bool isWholeMatrix)
+    {
+        Lazy<IReadOnlyList<Problem>> asWritten = new(() =>
+            Load(file, text, _options with { Sets = [], ParamsFile = null }).Problems
+        );
+        bool IsRefused(Problem idle) =>
+            !(
+                idle.Where.IsOutside
+                || _options.IsDerived
+                || _options.IsStored
+                || _unusedOptions.MayBeUsed(idle)
+            )
+            && (
+                !isChanged
+                || asWritten.Value.Any(one =>
+                    one is { IsUnusedOption: true, Severity: ProblemSeverity.Error }
+                    && one.Where == idle.Where
+                )
+            );
+
+        return from idle in _unusedOptions.Warnings
+            let isRefused = IsRefused(idle)
+            where isRefused || isWholeMatrix || idle.Where.IsOutside
+            select isRefused
+                ? idle with
+                {
+                    Severity = ProblemSeverity.Error,
+                }
+                : idle with
+                {
+                    IsAdvice = !idle.Where.IsOutside,
+                };
     }
 
     private LoadResult CreateResult(string name, List<ScenarioCell> bound)
@@ -291,16 +336,27 @@ public sealed class ScenarioLoader
 
         programs.CheckStartDate(plain);
         CheckValidCell(bound, plain, script);
+        if (!_options.IsDerived && !_options.IsStored)
+        {
+            UnlimitedHardware.CheckServiceTimes(bound, plain, _problems);
+        }
+
         Assumptions.Check(plain, bound, _context, (changed, context) => BindCell(changed, context));
-        _unusedOptions.Add(written, bound, products.WarningBySetting);
         ScenarioSecrets.Register(script?.AddTo(written) ?? written, []);
         ScenarioVocabulary.Register(bound with { UserCode = _extensions.Gate }, map, resolved, _problems);
         bound = bound with
         {
+            HasWrittenSeed = seed is not null || written["seed"] is not null,
             Programs = programs.Programs,
             Stages = new(map, written, expanded) { Parameters = resolved },
         };
-        return WithSources(bound, plain, settings, script);
+        HashSet<YamlScalar> idleKeys = new(
+            _unusedOptions
+                .Add(bound, products.WarningBySetting)
+                .Concat(UnusedOptionCheck.IdleKeysIn(plain, bound)),
+            ReferenceEqualityComparer.Instance
+        );
+        return WithSources(bound, plain, idleKeys, settings, script);
     }
 
     /// <summary>Only a real run uses <c>real</c>, and only a script can use a parameter that no value names.</summary>
@@ -317,11 +373,15 @@ public sealed class ScenarioLoader
     private ScenarioCell WithSources(
         ScenarioCell bound,
         YamlMap whole,
+        HashSet<YamlScalar> idleKeys,
         CellSettings settings,
         LoadedScript? script
     )
     {
-        YamlMap plain = EmpiricalTables.Inline(whole.Without(OverrideFiles.RealKey), _options.ReadFile);
+        YamlMap plain = EmpiricalTables.Inline(
+            (YamlMap)UnusedOptionCheck.Drop(whole.Without(OverrideFiles.RealKey), idleKeys),
+            _options.ReadFile
+        );
         bool isSelfContained =
             plain["swarm"] is null
             && !_options.IsBesideReal

@@ -58,6 +58,7 @@ internal static class Assumptions
                     NeedsFault = one.Component is not null,
                     Component = one.Component,
                     Count = one.Count,
+                    Phrase = one.Phrase,
                 }
             ),
         ];

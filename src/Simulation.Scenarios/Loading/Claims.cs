@@ -110,6 +110,28 @@ internal static class Claims
         };
     }
 
+    /// <summary>Returns whether an expectation asks only that some data was wrong.</summary>
+    public static bool DemandsWrongData(ScenarioCell cell, Expectation expectation)
+    {
+        if (expectation is not Expectation.Compare compare)
+        {
+            return expectation is Expectation.IsNotModel;
+        }
+
+        (Claim claim, string metric) = (Of(compare), compare.Metric.Metric);
+        bool countsWrongData =
+            claim.Subjects is not Subjects.None && !claim.Subjects.HasFlag(Subjects.Service)
+            || MetricCatalog.Find(metric)?.Nature is { IsOfWrites: true }
+            || cell.Components.Any(owner =>
+                owner.Kind.Headlines.Any(one => one.IsAnomaly && metric == $"{owner.Name}.{one.Metric}")
+            );
+        return !claim.LimitsHarm
+            && (
+                countsWrongData
+                || (claim.Better == Better.Higher && cell.ScriptChecks.Any(one => one.Metric == metric))
+            );
+    }
+
     /// <summary>A number of samples only scales a quotient, which stays about the subject of its dividend.</summary>
     private static Claim OfDivisor(MetricCall call, MetricUnit unit) =>
         call.Aggregate is Aggregate.Count or Aggregate.Rate

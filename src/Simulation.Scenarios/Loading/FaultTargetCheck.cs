@@ -135,8 +135,7 @@ internal sealed class FaultTargetCheck(
             );
         }
 
-        bool isTolerated = IsTolerated(kind, target);
-        if (Fits(kind, target) || (isTolerated && !IsRequired(fault)))
+        if (Fits(kind, target))
         {
             return;
         }
@@ -146,7 +145,7 @@ internal sealed class FaultTargetCheck(
             new Problem(
                 name.Span,
                 ProblemCode.DoesNotFit,
-                isTolerated ? ProblemSeverity.Warning : ProblemSeverity.Error,
+                ProblemSeverity.Error,
                 DescribeMismatch(kind, target),
                 RefusalOf(kind, target) is { } refusal ? refusal.Remedy
                     : fitting.Length > 0 ? "use " + string.Join(" or ", fitting)
@@ -156,12 +155,6 @@ internal sealed class FaultTargetCheck(
             )
         );
     }
-
-    /// <summary>Returns whether released versions accept the target, so that a mismatch is only a warning.</summary>
-    private bool IsTolerated(FaultKind kind, PlannedComponent target) =>
-        kind.ToleratedProtocol is { } protocol
-            ? (WrittenAt(target, target.Kind.ProtocolKey) as YamlScalar)?.Text == protocol
-            : target.Kind.Name == kind.ComponentKind && !HasFixedMembers(kind, target);
 
     private bool IsCaptured(PlannedComponent target) =>
         components.Any(one =>

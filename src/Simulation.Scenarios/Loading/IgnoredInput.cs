@@ -2,7 +2,7 @@ using Simulation.Language.Problems;
 
 namespace Simulation.Scenarios.Loading;
 
-/// <summary>Lists what a user wrote but the runs do not use, so that reports can name it beside the verdict.</summary>
+/// <summary>Lists what a user wrote but the runs do not use, so that reports can name it.</summary>
 internal static class IgnoredInput
 {
     /// <summary>Returns the cells with their <see cref="ScenarioCell.Ignored"/>.</summary>
@@ -30,12 +30,7 @@ internal static class IgnoredInput
                 )
                 .Select(one => $"'{one.Text}' applies to no run (line {one.Line})"),
         ];
-        return cells.ConvertAll(cell =>
-            cell with
-            {
-                Ignored = [.. ofAll, .. IgnoredOptionCheck.ClausesOf(cell), .. WindowsOfModelsIn(cell)],
-            }
-        );
+        return cells.ConvertAll(cell => cell with { Ignored = [.. ofAll, .. WindowsOfModelsIn(cell)] });
     }
 
     private static IEnumerable<string> WindowsOfModelsIn(ScenarioCell cell) =>

@@ -1,6 +1,7 @@
 using Simulation.Components;
 using Simulation.Components.Stores;
 using Simulation.Components.Workloads;
+using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Time;
 using Simulation.Kernel.Topologies;
@@ -63,7 +64,6 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
     public static void Check(ScenarioCell cell, YamlMap root, ProblemList problems)
     {
         UnlimitedHardware hardware = new(cell with { Written = root }, WrittenRateOf);
-        hardware.CheckServiceTimes(root, problems);
         foreach (
             var (claim, component) in hardware.ClaimsAmong(cell.Expectations.Where(one => one.File is null))
         )
@@ -122,7 +122,7 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
         {
             Unlimited = hardware.Components,
             HardwareWarnings = warnings,
-            Notes = [.. run.Notes, .. warnings],
+            Warnings = [.. run.Warnings, .. RunWarning.All("unlimited-cpu", warnings)],
         };
     }
 
@@ -135,9 +135,12 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
     private static double WrittenRateOf(WorkloadOptions workload) =>
         workload.Stages.Select(stage => stage.To.PerSecond).Append(workload.Rate?.PerSecond ?? 0).Max();
 
-    /// <summary>Warns of a <c>service-time</c> that only delays the requests of a store.</summary>
-    private void CheckServiceTimes(YamlMap root, ProblemList problems)
+    /// <summary>
+    /// Refuses a store's <c>service-time</c> if it matters whether that is a delay or the work of one server.
+    /// </summary>
+    public static void CheckServiceTimes(ScenarioCell cell, YamlMap root, ProblemList problems)
     {
+        UnlimitedHardware hardware = new(cell with { Written = root }, WrittenRateOf);
         foreach (PlannedComponent store in cell.Components.Where(one => one.Kind.Part == ComponentPart.Store))
         {
             if (
@@ -145,27 +148,31 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
                 && keys.EntryOf(ServiceTime) is { } entry
                 && keys.EntryOf("workers") is null
                 && store.Kind.Facts(store.Options).Any(one => one is { Path: ServiceTime, Value: not null })
-                && !HasLimit(store)
+                && !hardware.HasLimit(store)
+                && hardware.IsAmbiguous(store)
                 && !cell.Options.Assumptions.Any(one =>
                     one.Path?.Split('.') is ["components", var name, ..] && name == store.Name
                 )
             )
             {
-                problems.Add(
-                    new Problem(
-                        entry.Key.Span,
-                        ProblemCode.DoesNotFit,
-                        ProblemSeverity.Warning,
-                        $"'{ServiceTime}' does not limit the throughput of '{store.Name}', which has unlimited workers",
-                        "set 'workers', or write 'workers: off' if only the delay matters"
-                    )
-                    {
-                        IsAdvice = true,
-                    }
+                problems.Error(
+                    ProblemCode.DoesNotFit,
+                    entry.Key.Span,
+                    $"'{ServiceTime}' could be a delay or a limit of '{store.Name}', and under this load the "
+                        + "two differ",
+                    "write 'workers: 1' to serve one request at a time, or 'workers: off' if only the delay matters"
                 );
             }
         }
     }
+
+    /// <summary>Returns whether a closed loop calls a store, or one worker would be over half busy.</summary>
+    private bool IsAmbiguous(PlannedComponent store) =>
+        store.Options is IKeyStoreOptions { ServiceTime: { } time }
+        && (
+            Callers[store.Name].Any(one => one is { Rate: null, Stages: [], RunsOnce: false })
+            || Callers[store.Name].Sum(rateOf) * time.EstimateMeanSeconds() > 0.5
+        );
 
     /// <summary>Returns the first expectation that relies on the speed of each unlimited component.</summary>
     private IEnumerable<(PlannedExpectation Claim, UnlimitedComponent Component)> ClaimsAmong(

@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Components.Workloads;
+using Simulation.Language.Matrix;
 using Simulation.Language.Problems;
 using Simulation.Language.Yaml;
 
@@ -11,55 +12,120 @@ internal sealed class UnusedOptionCheck
     /// <summary>The warning for each written key, or null if some cell uses the key.</summary>
     private readonly Dictionary<YamlScalar, Problem?> _warningByKey = [];
 
+    /// <summary>The keys of each component or workload that has a parameter which may select a mode.</summary>
+    private readonly HashSet<SourceSpan> _selectable = [];
+
     /// <summary>The warnings about the keys that none of the added cells uses.</summary>
     public IEnumerable<Problem> Warnings =>
         _warningByKey.Values.OfType<Problem>().Select(warning => warning with { IsUnusedOption = true });
 
-    /// <summary>Records which keys a cell uses.</summary>
-    /// <param name="written">The cell's scenario before defaults are added.</param>
+    /// <summary>Returns whether another value of a parameter might use the key of a warning.</summary>
+    public bool MayBeUsed(Problem warning) => _selectable.Contains(warning.Where);
+
+    /// <summary>Records which keys a cell uses, and returns those that it does not.</summary>
     /// <param name="cell">The valid cell.</param>
-    /// <param name="warningBySetting">The warning for each product setting, or null if the cell uses it.</param>
-    public void Add(
-        YamlMap written,
+    /// <param name="warningBySetting">
+    /// The warning for each of the products' settings, or null if it has an effect.
+    /// </param>
+    public HashSet<YamlScalar> Add(
         ScenarioCell cell,
         IReadOnlyDictionary<YamlScalar, Problem?> warningBySetting
     )
     {
-        foreach ((YamlScalar key, Problem? warning) in warningBySetting)
+        (YamlMap source, YamlMap written, _) = cell.Stages!;
+        List<(YamlScalar Key, Problem? Warning)> keys =
+        [
+            .. warningBySetting.Select(one => (one.Key, one.Value)),
+        ];
+        void Record(IEnumerable<OptionVisit> visits, YamlNode? original)
         {
-            _warningByKey[key] = warning is null ? null : _warningByKey.GetValueOrDefault(key, warning);
+            keys.AddRange(
+                visits.Select(one =>
+                    (one.Entry!.Key, one.Unmet is null ? null : WarningFor(one.Entry.Key, one.Unmet))
+                )
+            );
+            YamlEntry[] entries = [.. EntriesIn(original)];
+            YamlEntry[] selectors = Array.FindAll(entries, entry =>
+                cell.Stages.Parameters.Any(one => Selects(one, entry.Value))
+            );
+            _selectable.UnionWith(
+                entries.Where(entry => selectors.Any(other => other != entry)).Select(entry => entry.Key.Span)
+            );
         }
 
         foreach (PlannedComponent component in cell.Components)
         {
-            Record(
-                OptionWalk.Written.Of(cell, component, (written["components"] as YamlMap)?[component.Name])
-            );
+            YamlNode? KeysIn(YamlMap root) => (root["components"] as YamlMap)?[component.Name];
+            Record(OptionWalk.Written.Of(cell, component, KeysIn(written)), KeysIn(source));
         }
 
         IReadOnlyList<YamlNode> items = (written["workload"] as YamlList)?.Items ?? [];
-        foreach ((YamlNode item, WorkloadOptions workload) in items.Zip(cell.Workloads))
+        foreach ((int index, (YamlNode item, WorkloadOptions workload)) in items.Zip(cell.Workloads).Index())
         {
             WorkloadKind kind = cell.Kinds.FindWorkload(workload.Kind)!;
-            Record(OptionWalk.Written.Of(workload, item, WorkloadValidation.ConditionsOf(kind)));
+            Record(
+                OptionWalk.Written.Of(workload, item, WorkloadValidation.ConditionsOf(kind)),
+                (source["workload"] as YamlList)?.Items.ElementAtOrDefault(index)
+            );
         }
+
+        foreach ((YamlScalar key, Problem? warning) in keys)
+        {
+            _warningByKey[key] = warning is null ? null : _warningByKey.GetValueOrDefault(key, warning);
+        }
+
+        return
+        [
+            .. keys.GroupBy(one => one.Key)
+                .Where(uses => uses.All(one => one.Warning is not null))
+                .Select(uses => uses.Key),
+        ];
     }
 
-    private void Record(IEnumerable<OptionVisit> visits)
-    {
-        foreach (OptionVisit visit in visits)
+    /// <summary>Returns the idle keys of an expanded scenario, which include those of products and defaults.</summary>
+    /// <remarks>Components that merge one anchor share its keys, and each of them must leave a key idle.</remarks>
+    public static IEnumerable<YamlScalar> IdleKeysIn(YamlMap expanded, ScenarioCell cell) =>
+        cell
+            .Components.SelectMany(one =>
+                OptionWalk.Written.Of(cell, one, (expanded["components"] as YamlMap)?[one.Name])
+            )
+            .GroupBy(visit => (object)visit.Entry!.Key, ReferenceEqualityComparer.Instance)
+            .Where(visits => visits.All(visit => visit.Unmet is not null))
+            .Select(visits => (YamlScalar)visits.Key);
+
+    /// <summary>Returns a scenario without some keys.</summary>
+    public static YamlNode Drop(YamlNode node, HashSet<YamlScalar> keys) =>
+        node switch
         {
-            YamlScalar key = visit.Entry!.Key;
-            if (visit.Unmet is null)
+            _ when keys.Count == 0 => node,
+            YamlMap map => map with
             {
-                _warningByKey[key] = null;
-            }
-            else
-            {
-                _warningByKey.TryAdd(key, WarningFor(key, visit.Unmet));
-            }
-        }
-    }
+                Entries =
+                [
+                    .. map
+                        .Entries.Where(one => !keys.Contains(one.Key))
+                        .Select(one => one with { Value = Drop(one.Value, keys) }),
+                ],
+            },
+            YamlList list => list with { Items = [.. list.Items.Select(item => Drop(item, keys))] },
+            _ => node,
+        };
+
+    private static IEnumerable<YamlEntry> EntriesIn(YamlNode? node) =>
+        node switch
+        {
+            YamlMap map => map.Entries.SelectMany(entry => EntriesIn(entry.Value).Prepend(entry)),
+            YamlList list => list.Items.SelectMany(EntriesIn),
+            _ => [],
+        };
+
+    /// <summary>A word or a count can select a mode, but a quantity with a unit cannot, unless it is zero.</summary>
+    private static bool Selects(Parameter parameter, YamlNode value) =>
+        value is YamlScalar { Text: var text }
+        && text.Contains($"${{{parameter.Name}}}", StringComparison.Ordinal)
+        && (
+            parameter.Value.Text is not [>= '1' and <= '9', ..] || parameter.Value.Text.All(char.IsAsciiDigit)
+        );
 
     private static Problem WarningFor(YamlScalar key, OptionCondition condition) =>
         new(
@@ -67,6 +133,6 @@ internal sealed class UnusedOptionCheck
             ProblemCode.DoesNotFit,
             ProblemSeverity.Warning,
             $"'{key.Text}' has no effect {condition.Cause}",
-            $"remove '{key.Text}', or {condition.Remedy}"
+            $"{condition.Remedy}, or remove '{key.Text}'"
         );
 }

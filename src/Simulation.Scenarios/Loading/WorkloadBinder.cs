@@ -380,7 +380,7 @@ internal sealed class WorkloadBinder(
             && context.Kinds.FindWorkload(options.Kind)?.Language == ClientLanguage.Messages
         )
         {
-            _problems.Warning(
+            _problems.Error(
                 ProblemCode.DoesNotFit,
                 entry.Key.Span,
                 $"a workload of kind '{options.Kind}' does not support 'timeout'",

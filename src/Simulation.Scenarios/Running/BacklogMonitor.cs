@@ -6,7 +6,7 @@ using Simulation.Scenarios.Causes;
 
 namespace Simulation.Scenarios.Running;
 
-/// <summary>Finds the queues that were shrinking or could grow at the end, without affecting the run.</summary>
+/// <summary>Finds the queues that were shrinking at the end, without affecting the run.</summary>
 /// <param name="world">A world that records its resources.</param>
 /// <param name="end">The end of the load.</param>
 /// <param name="timeout">The wait from which a queue makes requests fail.</param>
@@ -27,17 +27,6 @@ internal sealed class BacklogMonitor(World world, SimTime end, SimDuration timeo
         where one.Key.IsLive && queued.Count > 1 && IsDraining(queued)
         from user in UsersOf(one.Key)
         select user;
-
-    /// <summary>The resources at which work had to wait. Those of a component's replicas count as one.</summary>
-    public IEnumerable<QueueAtEnd> Queues =>
-        from resource in _samples.Keys
-        where resource.IsLive
-        group resource by (
-            resource.KindPrefix,
-            Owner: resource.Owner ?? resource.Location ?? resource.Node?.Name
-        ) into peers
-        where peers.Any(one => HasQueued(_samples[one]))
-        select ToQueue(peers.Key.KindPrefix + peers.Key.Owner, [.. peers]);
 
     /// <summary>Reads the queues at most once a second. Call this at equal intervals.</summary>
     public void Poll()
@@ -68,43 +57,6 @@ internal sealed class BacklogMonitor(World world, SimTime end, SimDuration timeo
                 _samples[resource].Add(new(now, totals));
             }
         }
-    }
-
-    private static bool HasQueued(List<Sample> samples) => samples.Exists(one => one.Totals.Waiting > 0);
-
-    /// <summary>Returns whether work waited at a replica since a time, and chance explains its idle time.</summary>
-    private static bool IsNearlyFull((double Size, List<Sample> Samples)[] replicas, SimTime since)
-    {
-        (double Size, bool HasQueued, ResourceInterval Work)[] loads =
-        [
-            .. from replica in replicas
-            let recent = replica.Samples.FindAll(one => one.Time >= since)
-            where recent.Count > 1
-            select (
-                replica.Size,
-                HasQueued(recent),
-                new ResourceInterval(recent[0].Time, recent[^1].Time, recent[0].Totals, recent[^1].Totals)
-            ),
-        ];
-
-        // The number of random arrivals varies by its square root, and the margin is twice that. It shrinks with
-        // the jobs of all replicas, because the busiest of many is above their mean.
-        double jobs = loads.Sum(one => one.Work.Offered);
-        return jobs > 0
-            && Array.Exists(loads, one =>
-                one.HasQueued
-                && one.Work.BusySeconds * (1 + (2 / Math.Sqrt(jobs))) >= one.Size * one.Work.Seconds
-            );
-    }
-
-    private QueueAtEnd ToQueue(string name, Resource[] peers)
-    {
-        (double, List<Sample>)[] replicas = [.. peers.Select(one => (one.Size, _samples[one]))];
-        return new(
-            name,
-            [.. peers.SelectMany(UsersOf).Select(one => one.Owner?.Root).Distinct(StringComparer.Ordinal)],
-            since => IsNearlyFull(replicas, since)
-        );
     }
 
     private IEnumerable<ProcessRef> UsersOf(Resource resource) =>

@@ -277,7 +277,10 @@ internal static class ModelChecker
                 "",
                 undecided.Reason,
                 []
-            ),
+            )
+            {
+                LacksEvidence = undecided.LacksEvidence,
+            },
             Verdict.Violated violated => new ModelOutcome(
                 workload,
                 model,

@@ -1,5 +1,6 @@
 using Simulation.Checkers;
 using Simulation.Components.Workloads;
+using Simulation.Kernel;
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
@@ -44,7 +45,8 @@ internal sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
         }
 
         RunEvidence evidence = new(facts, result.Workloads, result.Slos);
-        MetricDoubt[] gaps = result.IsRepeatable ? [.. KnownGaps.DoubtsIn(cell, facts)] : [];
+        KnownGaps findings = new(cell, facts);
+        IReadOnlyList<MetricDoubt> gaps = findings.Doubts;
         result = result with
         {
             HasSwarm = cell.Options.Swarm is not null,
@@ -58,27 +60,20 @@ internal sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
                 .. ScriptMeasurement.DoubtsIn(facts.Script),
                 .. gaps,
             ],
+            Assumptions = [.. result.Assumptions, .. findings.Assumptions],
             Ignored = cell.Ignored,
         };
         result = RunVerdicts.Decide(cell, evidence, result);
-        result = result with
-        {
-            Notes =
-            [
-                .. result.Notes,
-                .. gaps.Where(gap => !gap.IsQuiet)
-                    .Select(gap => gap.GapNote)
-                    .Distinct(StringComparer.Ordinal),
-                .. ClosedLoopWaits.NotesOn(cell, result),
-                .. EarlyThroughput.NotesOn(result),
-                .. NearOverloads.NotesOn(cell, evidence, result),
-            ],
-        };
+        result = result.With([
+            .. gaps.Select(gap => gap.Warning),
+            .. findings.Warnings,
+            .. RunWarning.All("closed-loop", ClosedLoopWaits.NotesOn(cell, result)),
+            .. RunWarning.All("early-throughput", EarlyThroughput.NotesOn(result)),
+        ]);
         result = UnlimitedHardware.AddTo(result, cell);
         result = EvidenceRule.WithholdPasses(
-            result with
+            result.With(RunWarning.All("stalled-fault", FaultPreconditions.StallsIn(cell, result))) with
             {
-                Notes = [.. result.Notes, .. FaultPreconditions.StallsIn(cell, result)],
                 UnmetPreconditions =
                 [
                     .. FaultPreconditions.UnmetIn(cell, result),
@@ -201,7 +196,11 @@ internal sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             Expectations = IsCut ? [] : ExpectationChecker.Check(cell, facts, models, workloads, slos),
             RequestedMetrics = IsCut ? [] : ExpectationChecker.MeasureRequested(cell, facts, workloads, slos),
             Recoveries = RecoveriesOf(new RecoveryMeasurer(facts, workloads)),
-            Notes = [.. NotesOn(facts), .. CasMismatches.NotesOn(models)],
+            Warnings =
+            [
+                .. WarningsOf(facts),
+                .. RunWarning.All("cas-mismatches", CasMismatches.NotesOn(models)),
+            ],
             Assumptions = Assumptions.OutcomesOf(cell, facts.Assumptions),
             Writes = facts.Audit?.ToOutcomes() ?? [],
             Backlogs = BacklogMeasurer.Measure(cell, facts),
@@ -232,13 +231,12 @@ internal sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             ? Takeovers.Of(happenings, facts.Recovery, facts.Faults.Min(fault => fault.Start))
             : [];
 
-    private string[] NotesOn(RunFacts facts) =>
+    private RunWarning[] WarningsOf(RunFacts facts) =>
         [
-            .. IgnoredOptionCheck.NotesOf(cell),
-            .. WriteTargets(),
-            .. facts.Notes,
-            .. ReshardingMeasurer.NotesOn(facts),
-            .. IsCut ? [] : WorkPreconditions.NotesOn(cell, facts),
+            .. RunWarning.All("write-target", WriteTargets()),
+            .. facts.Warnings,
+            .. RunWarning.All("resharding", ReshardingMeasurer.NotesOn(facts)),
+            .. RunWarning.All("unfinished-work", IsCut ? [] : WorkPreconditions.NotesOn(cell, facts)),
         ];
 
     /// <summary>

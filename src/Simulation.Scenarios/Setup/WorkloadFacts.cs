@@ -1,5 +1,6 @@
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Options;
+using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Topologies;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
@@ -23,6 +24,24 @@ internal static class WorkloadFacts
         {
             SetupFact clients = SetupFact.Count(FactTopic.Size, "clients", running.Clients.Count, "client");
             yield return running.Plan.Clients.Count == 1 ? clients : clients with { Value = null };
+        }
+
+        if (workload.Rate is { } rate && !workload.IsJob())
+        {
+            Rate[] rates =
+            [
+                .. workload
+                    .Stages.Select(stage => stage.To)
+                    .Prepend(rate)
+                    .Distinct()
+                    .OrderBy(one => one.PerSecond),
+            ];
+            yield return SetupFact.Text(
+                FactTopic.Size,
+                "rate",
+                rates is [var low, .., var high] ? $"{low} to {high}" : $"{rate}",
+                "a rate of "
+            );
         }
 
         // A script chooses its own keys, and keys decide nothing if no component stores them.

@@ -5,7 +5,7 @@ import { headingOf, SEED_COUNT } from "./what-if.js";
 /** @import { Expectation, Playback, Total } from "../../Simulation.Reports/Html/Assets/player/types.js" */
 /** @import { Branch, Column, Experiment } from "./what-if.js" */
 
-const { create, createButton, hasPassed, sum } = SimlabPlayer;
+const { create, createButton, sum } = SimlabPlayer;
 const ROWS_MAX = 7;
 const FAILED = "failed requests";
 
@@ -72,9 +72,12 @@ export function conclusionOf({ samples }) {
   const count = sentences.length;
   const all = count === 1 ? `The ${noun} holds` : `All ${count} ${noun}s hold`;
   const holding = `${all} in all ${SEED_COUNT} seeds`;
-  if (samples.every(hasPassed)) return { tone: "good", text: `${success}. ${holding}.` };
+  const held = sentences.filter(sentence => decidingOf(outcomesOf(samples, sentence)).every(isHeld)).length;
+  const hasOtherFinding = samples.some(
+    ({ findings, expectations = [] }) => findings.length > expectations.filter(one => !isHeld(one)).length,
+  );
+  if (held === count && !hasOtherFinding) return { tone: "good", text: `${success}. ${holding}.` };
 
-  const held = sentences.filter(sentence => outcomesOf(samples, sentence).every(isHeld)).length;
   const some =
     held === 0 ? `No ${noun} holds` : `Only ${held} of ${count} ${noun}s ${held === 1 ? "holds" : "hold"}`;
   const reason =
@@ -87,6 +90,16 @@ const sentenceOf = ({ that, during }) => (during ? `${that} ${during}` : that);
 
 /** @type {(expectation: Expectation) => boolean} */
 const isHeld = expectation => expectation.judgement === "held";
+
+/**
+ * Returns the outcomes that decide an expectation, by the rule of `simlab run`.
+ * @param {Expectation[]} outcomes
+ */
+function decidingOf(outcomes) {
+  const seen = outcomes.filter(one => one.needs_one_seed && isHeld(one));
+  const tested = outcomes.filter(one => !one.lacks_evidence);
+  return [seen, tested].find(some => some.length > 0) ?? outcomes;
+}
 
 /** @type {(runs: Playback[]) => string[]} */
 const sentencesOf = runs => [...new Set(runs.flatMap(run => run.expectations ?? []).map(sentenceOf))];
@@ -106,8 +119,9 @@ const outcomesOf = (runs, sentence) =>
 function createExpectationCell({ samples }, sentence) {
   const outcomes = outcomesOf(samples, sentence);
   if (outcomes.length === 0) return create("td", "quiet", "not checked");
-  const failed = outcomes.find(one => one.judgement === "failed");
-  const unknown = outcomes.filter(one => one.judgement === "unknown");
+  const deciding = decidingOf(outcomes);
+  const failed = deciding.find(one => one.judgement === "failed");
+  const unknown = deciding.filter(one => one.judgement === "unknown");
   const isComplete = samples.length === SEED_COUNT;
   const [tone, mark] = failed
     ? ["bad", "✗"]
@@ -121,7 +135,7 @@ function createExpectationCell({ samples }, sentence) {
   return create(
     "td",
     "",
-    create("b", tone, `${mark} ${(failed ?? unknown[0] ?? outcomes[0]).rounded}`),
+    create("b", tone, `${mark} ${(failed ?? unknown[0] ?? deciding[0]).rounded}`),
     " ",
     create("small", "", `holds in ${outcomes.filter(isHeld).length} of ${seeds}${doubt}`),
   );

@@ -85,7 +85,16 @@ internal static class ReportReader
             Designs =
             [
                 .. runs.GroupBy(run => run.Design)
-                    .Select(design => (design.Key, WorstOf(design.Select(run => run.Exit)))),
+                    .Select(
+                        (design, index) =>
+                            (
+                                design.Key,
+                                // Other seeds may have no stored run, and one seed suffices for some expectations.
+                                root.TryGetProperty("designs", out JsonElement judged)
+                                    ? (ExitCode)judged[index].GetProperty("exit").GetInt32()
+                                    : WorstOf(design.Select(run => run.Exit))
+                            )
+                    ),
             ],
             Seeds = [.. runs.Select(run => run.Seed).Distinct()],
             Runs = ToStoredRuns(report, relative, runs),

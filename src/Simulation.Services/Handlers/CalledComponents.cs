@@ -55,6 +55,7 @@ internal sealed class CalledComponents(ComponentDeployment deployment, ServiceOp
             RunNotes
                 .Of(deployment.World)
                 .Add(
+                    "idle-key",
                     $"'forward-session-tokens' of '{deployment.Name}' has no effect, because the cache "
                         + $"'{cache.Name}' keeps its own tokens."
                 );

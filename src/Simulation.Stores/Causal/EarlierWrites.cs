@@ -1,4 +1,5 @@
 using Simulation.Components;
+using Simulation.Components.Products;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Storage;
 
@@ -13,6 +14,17 @@ namespace Simulation.Stores.Causal;
 internal sealed class EarlierWrites(ProcessRef replica, int peerCount)
 {
     private const long Unknown = -1;
+
+    private static readonly GapCondition Gap = GapCondition.Reported(
+        "A wiped replica resumed its numbering of writes before all peers had "
+            + "answered. Earlier writes that only a silent peer has then conflict with new ones, and some "
+            + "never spread. A real replacement would take a new replica id, and lose none.",
+        "Let the replica reach all of its peers when it returns",
+        GapClaims.LowerBounds
+    ) with
+    {
+        Names = ["lost_writes", "destroyed_writes", "concurrent_overwrites", "convergence"],
+    };
 
     private readonly DiskCell<long> _count = replica.Disk.OpenCell("earlier-writes", Unknown);
     private readonly HashSet<int> _reporters = [];
@@ -41,15 +53,7 @@ internal sealed class EarlierWrites(ProcessRef replica, int peerCount)
         }
 
         Save();
-        RunNotes
-            .Of(replica.World)
-            .Assume(
-                "wiped-replica",
-                $"A wiped replica of '{replica.GroupName}' resumed its numbering of writes before all peers had "
-                    + "answered. Earlier writes that only a silent peer has then conflict with new ones, and some "
-                    + "never spread. A real replacement would take a new replica id, and lose none."
-            )
-            .Count++;
+        RunNotes.Of(replica.World).Meet(replica.Owner!.Component, Gap, replica.World.Loop.Now);
     }
 
     private void Save()

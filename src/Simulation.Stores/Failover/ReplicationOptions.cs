@@ -66,8 +66,9 @@ internal record ReplicationOptions
             RunNotes
                 .Of(deployment.World)
                 .Add(
-                    $"'replication.lag' of '{deployment.Name}' is the interval between batches. "
-                        + "To keep the standbys that far behind, set 'primary-backup.shipping-delay'."
+                    "batch-interval",
+                    $"'replication.lag' of '{deployment.Name}' is the interval between batches.",
+                    "To keep the standbys that far behind, set 'primary-backup.shipping-delay'."
                 );
         }
     }

@@ -29,7 +29,6 @@ internal sealed class Repair(RepairOptions options) : Fault
             IsOneOff = true,
             ComponentKind = KvStore.Kind.Name,
             Requires = StoreAbilities.Repair,
-            ToleratedProtocol = "quorum",
         };
 
     /// <inheritdoc/>

@@ -183,6 +183,7 @@ internal sealed class ApplyWorkers
             RunNotes
                 .Of(address.World)
                 .Add(
+                    "apply-backlog",
                     $"A replica of {address.Owner?.Component} had a backlog of writes to apply for over a second. "
                         + $"To apply them faster, raise '{_resource.Setting}'."
                 );

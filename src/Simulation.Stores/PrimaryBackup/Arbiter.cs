@@ -138,12 +138,12 @@ internal sealed class Arbiter
             RunNotes.Of(store.World).AddedVoters.AddRange(added.Select(node => node.Name));
             RunNotes
                 .Of(store.World)
-                .Assume(
+                .State(
                     "arbiter-nodes",
+                    $"the arbiter of {store.Name} has {(added.Length == 1 ? "an added node" : "two added nodes")} in {home.Region}",
                     $"The arbiter of '{store.Name}' runs on {string.Join(" and ", own.Select(node => node.Name))} "
                         + $"and on {(added.Length == 1 ? "an added node" : "two added nodes")} in {home.Region}. "
-                        + "To place it, set 'primary-backup.arbiter.runs-on'.",
-                    store.Name
+                        + "To place it, set 'primary-backup.arbiter.runs-on'."
                 );
         }
 

@@ -342,7 +342,7 @@ internal abstract class PrimaryElection
         if (delay >= SlowStep)
         {
             Explain("failover-decision")
-                ?.Describe($"the decision to fail over took {Phrases.Format(delay)}", delay);
+                ?.Describe($"the decision to fail over was due only after {Phrases.Format(delay)}", delay);
         }
 
         return delay;

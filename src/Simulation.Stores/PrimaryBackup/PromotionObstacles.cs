@@ -15,7 +15,7 @@ internal sealed class PromotionObstacles(World world, string name, PrimaryBackup
     private readonly Dictionary<int, string> _obstacleByReplica = [];
     private const int NotesMax = 8;
 
-    private readonly SortedSet<string> _notes = new(StringComparer.Ordinal);
+    private readonly HashSet<RunWarning> _notes = [];
     private SimTime _postponedSince;
 
     /// <summary>Records why a replica cannot be promoted, and adds a note once no running replica can.</summary>
@@ -50,7 +50,7 @@ internal sealed class PromotionObstacles(World world, string name, PrimaryBackup
                 StringComparer.Ordinal
             );
             string reason = string.Join("; ", reasons);
-            string note = $"'{name}' could not promote a standby: {reason}.";
+            RunWarning note = new("no-promotion", $"'{name}' could not promote a standby: {reason}.");
             if (_notes.Count < NotesMax)
             {
                 _notes.Add(note);
@@ -75,7 +75,7 @@ internal sealed class PromotionObstacles(World world, string name, PrimaryBackup
     /// <summary>Removes the group's notes, because an operator has promoted a standby after all.</summary>
     public void WithdrawNotes()
     {
-        foreach (string note in _notes)
+        foreach (RunWarning note in _notes)
         {
             RunNotes.Of(world).Remove(note);
         }

@@ -61,14 +61,6 @@ internal sealed class RegionDirectory
             .. nodes.Select(node => Regions.First(region => region.Name == node.Place.Region)),
         ];
         Home = Regions[0];
-        if (Regions.Length == 1)
-        {
-            RunNotes
-                .Of(store.World)
-                .Add(
-                    $"'{store.Component ?? store.Name}' runs only in {Home.Name}, so it has no region to fail over to."
-                );
-        }
     }
 
     public ReplicaRegion[] Regions { get; }
@@ -190,7 +182,10 @@ internal sealed class RegionDirectory
     private void Note(string outcome) =>
         RunNotes
             .Of(_store.World)
-            .Add($"'{_store.Component ?? _store.Name}' lost its write region {Home.Name}. {outcome}");
+            .Add(
+                "lost-region",
+                $"'{_store.Component ?? _store.Name}' lost its write region {Home.Name}. {outcome}"
+            );
 
     private ReplicaRegion? FindSuccessor(bool needsMajority) =>
         Regions

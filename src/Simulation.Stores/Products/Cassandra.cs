@@ -18,6 +18,7 @@ internal static class Cassandra
     private const string WriteLevel = "write_consistency_level";
     private const string SerialLevel = "serial_consistency_level";
     private const string FlushPeriod = "hints_flush_period";
+    private const string SuspectFor = "quorum.suspect-for";
     private const string Phi = "phi_convict_threshold";
     private const string DcFailover = "dc-failover";
 
@@ -64,7 +65,6 @@ internal static class Cassandra
                 Approximation($"Quorums that need not overlap have late writes. {ReplayDelay.Description}"),
                 Conditional(
                     "Gossip sends no messages. It marks a node down after a fixed silence, and up at once.",
-                    CassandraGaps.SuspectFor,
                     CassandraGaps.ShortHintWindow
                 ),
                 Conditional(
@@ -279,8 +279,7 @@ internal static class Cassandra
         ];
 
     /// <summary>FailureDetector divides the silence by the gossip interval of 1 s, and by ln 10.</summary>
-    public static SimDuration? GossipSilenceOf(ProductValues values) =>
-        values.IsSet(CassandraGaps.SuspectForKey) ? null : 2_303.Milliseconds * values.Count(Phi);
+    public static SimDuration GossipSilenceOf(ProductValues values) => 2_303.Milliseconds * values.Count(Phi);
 
     private static ModelSetting Timeout(string name, string milliseconds, string summary) =>
         Duration(name, milliseconds, "ms", summary) with
@@ -295,6 +294,14 @@ internal static class Cassandra
             yield return (
                 "commitlog_sync_period",
                 "Cassandra rejects commitlog_sync_period in batch mode: remove it"
+            );
+        }
+
+        if (values.IsSet(SuspectFor))
+        {
+            yield return (
+                SuspectFor,
+                $"Cassandra suspects a replica by gossip and not after a timeout: set '{Phi}' instead"
             );
         }
 

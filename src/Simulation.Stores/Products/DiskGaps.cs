@@ -26,8 +26,5 @@ internal static class DiskGaps
         );
 
     private static GapCondition While(Circumstance stall, string reason) =>
-        new(reason, "Pause the node instead", GapClaims.GoodService, run => run.FirstTimeOf(stall))
-        {
-            EndsAt = run => run.TimesOf(stall)?.Last,
-        };
+        GapCondition.While(reason, "Pause the node instead", GapClaims.GoodService, stall);
 }

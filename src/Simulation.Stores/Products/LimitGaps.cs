@@ -32,14 +32,17 @@ internal static class LimitGaps
         };
 
     public static GapCondition DynamoLongBurst { get; } =
-        Warning(
+        When(
             $"{BurstRule} That would have delayed this overload.",
             "Measure only the end of the overload",
+            GapClaims.Outage,
             run => HasUsedCredit(run) && run.Met(Circumstance.BurstBeyondCredit)
         );
 
     public static GapCondition DynamoEarlyBurst { get; } =
-        Warning(
+        Assumed(
+            "burst-credit",
+            "no burst capacity from before the run",
             "DynamoDB keeps up to 300 s of unused capacity for bursts. If the table had spare capacity before the "
                 + "run, that would have covered or delayed this overload.",
             BurstRemedy,
@@ -49,23 +52,33 @@ internal static class LimitGaps
         );
 
     public static GapCondition DynamoConflict { get; } =
-        Warning(
+        When(
             "In the STRONG mode, DynamoDB refuses a write while another region is writing the same item. The model "
                 + "accepted both.",
             "Write each key in only one region, or allow for the retries",
+            GapClaims.UpperBounds,
             run => run.Product!.Choice(DynamoDb.Mode) == "STRONG" && HasWritesOfTwoRegions(run)
-        );
+        ) with
+        {
+            Names = ["availability", "served", "error_rate", "refused"],
+            Affects = one => one.HasWrites,
+        };
 
     public static GapCondition CosmosSplit { get; } =
-        Warning(
+        new(
             "A split of a Cosmos DB partition divides its throughput. In the model, each part got the whole "
                 + "'capacity'.",
             "Check that you raise the provisioned throughput with each split",
-            run => run.FirstEvent("range-split") is not null
-        );
+            GapClaims.GoodService,
+            run => run.FirstEvent("range-split")
+        )
+        {
+            AffectsOnlyWork = true,
+        };
 
     public static GapCondition EtcdQuota { get; } =
-        Warning(
+        Statement(
+            "etcd-quota",
             "By default, etcd refuses writes once its keys and their history exceed 2 GiB. The model has no quota.",
             "Check your quota-backend-bytes and auto-compaction-retention",
             run =>
@@ -75,9 +88,10 @@ internal static class LimitGaps
         );
 
     public static GapCondition MongoVoters { get; } =
-        Warning(
+        When(
             "A MongoDB replica set has at most 7 voters. In the model, all of its members voted.",
             "Set 'votes' and 'priority' to 0 for the others",
+            GapClaims.Service,
             run =>
                 run is { OwnNodeCount: > MongoVotersMax, Product: { } product }
                 && (product.WrittenCount("shards") ?? 1) == 1
@@ -87,34 +101,41 @@ internal static class LimitGaps
     public static ModelGap MongoFlowControl { get; } =
         ModelGap.Conditional(
             "Flow control, which throttles writes while the majority lags.",
-            Warning(
+            new GapCondition(
                 "MongoDB's flow control throttles even w: 1 writes while a majority lags by 10 s. The model did not.",
                 "If your replica set disables it, set 'enableFlowControl: false'",
+                GapClaims.GoodService,
                 run =>
-                    run.Met(Circumstance.MajorityBehind)
-                    && StoreGaps.HasWriteConcernOne(run)
-                    && !run.Product!.IsSet("enableFlowControl")
+                    StoreGaps.HasWriteConcernOne(run) && !run.Product!.IsSet("enableFlowControl")
+                        ? run.FirstTimeOf(Circumstance.MajorityBehind)
+                        : null
             )
+            {
+                EndsAt = run => run.TimesOf(Circumstance.MajorityBehind)?.Last,
+                Affects = one => one.HasWrites,
+            }
         );
 
     public static ModelGap RdsFlowControl { get; } =
         ModelGap.Conditional(
             "Flow control, which throttles the writer while a reader lags.",
-            Warning(
+            While(
                 "RDS throttles the writer while a reader lags by 2 minutes. The model did not.",
-                "Take the throughput of writes as an upper bound",
-                run => run.Met(Circumstance.StandbyFarBehind)
+                "Lower the rate of writes",
+                GapClaims.GoodService,
+                Circumstance.StandbyFarBehind
             )
         );
 
     public static ModelGap CassandraSyncLag { get; } =
         ModelGap.Conditional(
             "The blocking of writes while a periodic sync is overdue.",
-            Warning(
+            While(
                 "A Cassandra replica stops acknowledging writes if its last complete sync began 1.5 periods ago. In "
                     + "the model it continued.",
                 "Set 'commitlog_sync: batch' to make writes wait for the disk",
-                run => run.Met(Circumstance.SyncOverdue)
+                GapClaims.GoodService,
+                Circumstance.SyncOverdue
             )
         );
 
@@ -122,14 +143,16 @@ internal static class LimitGaps
     public static ModelGap VitessBuffer { get; } =
         ModelGap.Conditional(
             "The limits on the size and the frequency of VTGate's buffering.",
-            Warning(
+            When(
                 "VTGate does not buffer a shard's second failover within a minute. The model did.",
                 "Keep the failovers a minute apart",
+                GapClaims.GoodService,
                 run => run.Product!.Flag("enable_buffer") && HasRepeatedHandover(run)
             ),
-            Warning(
+            When(
                 "A VTGate buffers at most 1,000 statements. The model held more.",
                 "Check your buffer_size and your number of VTGates",
+                GapClaims.GoodService,
                 run =>
                     run.Product!.Flag("enable_buffer")
                     && HandoversOf(run).Any(one => CountWaiting(run, one.Time) > VitessBufferSize)

@@ -46,19 +46,10 @@ internal static class MongoReadGaps
                 Affects = ReadsSecondaries,
                 Names = Staleness,
             },
-            // If every member has each acknowledged write, no real read is stale.
-            new GapCondition(LateSecondaries, Remedy, GapClaims.LowerBounds, run =>
-                HasLateSecondaries(run) && WaitsForAllMembers(run) ? SimTime.Zero : null
-            )
+            GapCondition.When(LateSecondaries, Remedy, GapClaims.LowerBounds, HasLateSecondaries) with
             {
                 Affects = HasDefaultReads,
                 Names = Staleness,
-            },
-            GapCondition.Warning(LateSecondaries, Remedy, run =>
-                HasLateSecondaries(run) && !WaitsForAllMembers(run)
-            ) with
-            {
-                IsOfStaleness = true,
             }
         );
 
@@ -90,12 +81,6 @@ internal static class MongoReadGaps
         && !StoreGaps.HasWriteConcernOne(run)
         && run.Met(Circumstance.StandbyRead)
         && run.Workloads.Any(one => one.StaleAges.Any() && HasDefaultReads(one));
-
-    private static bool WaitsForAllMembers(ComponentRun run) =>
-        !IsOnRaft(run)
-        && StoreGaps.SettingsOf(run).PrimaryBackup is { Mode: ReplicationMode.SemiSync } options
-        && options.SyncBackups + 1 >= run.OwnNodeCount
-        && run.Workloads.All(one => one.WriteAck is null);
 
     /// <summary>Returns the first write that a replaced primary could have shown without having committed it.</summary>
     private static SimTime? FirstReadableRollback(ComponentRun run)

@@ -67,7 +67,7 @@ internal static class Patroni
             [
                 Unreachable("Patroni and PostgreSQL are one process, so they fail together."),
                 Approximation("A replaced primary always rejoins as a standby, as with use_pg_rewind."),
-                Conditional("Standby clusters.", RoutingGaps.StandbyCluster),
+                Conditional("Standby clusters.", RoutingGaps.SharedDcs),
                 Unreachable("Cascading replication and replication slots."),
                 RoutingGaps.PatroniWatchdog,
                 VisibilityGaps.RestartedPatroniStandby,

@@ -29,20 +29,17 @@ internal static class RoutingGaps
             }
         );
 
+    /// <summary>The phases of a failover are fitted to Amazon's published totals, which include the TTL.</summary>
     public static ModelGap Endpoint { get; } =
-        ModelGap.Conditional(
-            "The endpoint's DNS name. Clients find the new primary at once; add a traffic-router to model the TTL.",
-            Warning(
-                "Real clients find a new primary only when their DNS cache expires, which lengthens the outage. In "
-                    + "the model they found it at once.",
-                "Add a traffic-router to model the TTL",
-                run => !run.IsBehindTrafficRouter && run.Workloads.Any() && run.Events.Any(IsPromotion)
-            )
+        ModelGap.Approximation(
+            "The endpoint's DNS name. To model clients that cache it for longer than its TTL, add a traffic-router."
         );
 
     /// <summary>Source: Jedis, ClusterCommandExecutor. Only MOVED or a lost connection renews a map.</summary>
     public static GapCondition StaleSlotMap { get; } =
-        Warning(
+        Assumed(
+            "slot-map",
+            "clients reload the slot map after CLUSTERDOWN",
             "The clients found the new master after a cut-off one had answered CLUSTERDOWN. A client that keeps "
                 + "its slot map then, as Jedis does, fails on that shard until the partition heals.",
             "Check when your client reloads the map",
@@ -50,8 +47,10 @@ internal static class RoutingGaps
         );
 
     /// <summary>Source: Patroni documentation, "Standby cluster".</summary>
-    public static GapCondition StandbyCluster { get; } =
-        Warning(
+    public static GapCondition SharedDcs { get; } =
+        Assumed(
+            "shared-dcs",
+            "all regions share one DCS",
             "All regions share one DCS, so the running primary handed over its role. A promoted standby cluster has "
                 + "its own DCS, so both primaries would keep accepting writes.",
             "To test that, use a generic database and a partition",
@@ -64,29 +63,42 @@ internal static class RoutingGaps
     public static ModelGap MongoChaining { get; } =
         ModelGap.Conditional(
             "Chained replication. A secondary that is cut off only from the primary falls behind.",
-            Warning(
+            When(
                 "A MongoDB secondary that cannot reach the primary replicates through another secondary. In the model "
                     + "it fell behind.",
                 "If your replica set disables chaining, set 'chainingAllowed: false'",
-                run => run.Met(Circumstance.StandbyBehindStandby) && !run.Product!.IsSet("chainingAllowed")
-            )
+                GapClaims.LowerBounds,
+                run =>
+                    run.Met(Circumstance.StandbyBehindStandby)
+                    && run.Met(Circumstance.StandbyRead)
+                    && !run.Product!.IsSet("chainingAllowed")
+            ) with
+            {
+                Names = ["stale_reads", "staleness"],
+            }
         );
 
     /// <summary>Source: Vitess, FilterStatsByReplicationLag.</summary>
     public static ModelGap VitessLag { get; } =
         ModelGap.Conditional(
             "VTGate's choice of the replicas with a low lag.",
-            Warning(
+            While(
                 "VTGate avoids a replica that lags by over 30 s if two others do not. The model kept reading from it.",
                 "Set 'reads.max-staleness: 30s'",
-                run => run.Met(Circumstance.LaggingStandbyRead)
-            )
+                GapClaims.LowerBounds,
+                Circumstance.LaggingStandbyRead
+            ) with
+            {
+                Names = ["stale_reads", "staleness"],
+            }
         );
 
     public static ModelGap PatroniWatchdog { get; } =
         ModelGap.Conditional(
             "A primary without a watchdog, which serves after a long pause until Patroni demotes it.",
-            Warning(
+            Assumed(
+                "watchdog",
+                "a watchdog stops a paused primary",
                 "Without a watchdog, a primary that was replaced during a pause serves stale reads and accepts "
                     + "writes that are lost, until Patroni's next loop. In the model it served nothing.",
                 "Check that your nodes have a watchdog device",
@@ -97,10 +109,11 @@ internal static class RoutingGaps
     public static ModelGap ResumedClusterMaster { get; } =
         ModelGap.Conditional(
             "The requests that a master serves after a long pause.",
-            Warning(
+            When(
                 "A master that is replaced because of a pause can serve stale reads and lose writes when it resumes, "
                     + "until it hears of its successor or cluster-node-timeout passes. In the model it did not.",
                 "Partition the master instead to see such losses",
+                GapClaims.Durability,
                 run =>
                     run.Outages.Any(outage =>
                         IsReplacedDuringPause(
@@ -115,7 +128,9 @@ internal static class RoutingGaps
         );
 
     public static GapCondition WritableSource { get; } =
-        Warning(
+        Assumed(
+            "source-fencing",
+            "a replaced source stops writing once it is reachable",
             "A replaced MySQL source that orchestrator could not reach stays writable until a hook or an operator "
                 + "stops it. In the model it stepped down as soon as it was reachable.",
             "Set 'primary-backup.demoted-after' to their delay",
@@ -125,7 +140,9 @@ internal static class RoutingGaps
         );
 
     public static GapCondition SpannerStaleness { get; } =
-        Warning(
+        Assumed(
+            "follower-staleness",
+            "followers serve a staleness of 1 s without the leader",
             "The model's followers serve a read with a max-staleness of 1s without contacting the leader. Spanner "
                 + "recommends at least 10 s for that, so a real read with a lower bound can also wait for the "
                 + "leader's region.",
@@ -136,12 +153,16 @@ internal static class RoutingGaps
         );
 
     public static GapCondition AuroraRebuild { get; } =
-        Warning(
+        While(
             "After a regional failover, Aurora's other regions serve no reads until they are rebuilt, which takes "
                 + "minutes to hours. In the model they kept serving.",
             "Read from the primary after a failover",
-            run => run.Met(Circumstance.RemoteReadAfterFailover)
-        );
+            GapClaims.GoodService,
+            Circumstance.RemoteReadAfterFailover
+        ) with
+        {
+            Affects = one => one.HasReads,
+        };
 
     private static bool IsPromotion(Happening happening) =>
         happening.Name

@@ -7,7 +7,6 @@ namespace Simulation.Stores.Products;
 internal static class StoreFeatures
 {
     private static readonly Feature Lacking = new(FeatureSupport.Lacking);
-    private static readonly Feature Tolerated = new(FeatureSupport.Lacking, IsTolerated: true);
     private static readonly Feature NotModelled = new(FeatureSupport.NotModelled);
 
     public static ProductFeatures Postgres { get; } =
@@ -60,7 +59,7 @@ internal static class StoreFeatures
         {
             LocalIndex = Present("as if partitioned like its table"),
             Moves = StoreMoves.Ranges,
-            AsyncIndex = Tolerated,
+            AsyncIndex = Lacking,
         };
 
     public static ProductFeatures Spanner { get; } =
@@ -68,14 +67,14 @@ internal static class StoreFeatures
         {
             LocalIndex = Present("interleaved"),
             Moves = StoreMoves.Ranges,
-            AsyncIndex = Tolerated,
+            AsyncIndex = Lacking,
         };
 
     public static ProductFeatures MongoDb { get; } =
         new("MongoDB, \"Operational Restrictions in Sharded Clusters\" and \"Change Streams\"")
         {
-            AsyncIndex = Tolerated,
-            TransactionalIndex = Tolerated,
+            AsyncIndex = Lacking,
+            TransactionalIndex = Lacking,
             ChangeLog = Present("majority only"),
             CapturesMajorityOnly = true,
             Moves = StoreMoves.MongoDb,
@@ -87,9 +86,9 @@ internal static class StoreFeatures
         new("etcd, \"etcd3 API\"")
         {
             HasKeyRanges = true,
-            LocalIndex = Tolerated,
-            AsyncIndex = Tolerated,
-            TransactionalIndex = Tolerated,
+            LocalIndex = Lacking,
+            AsyncIndex = Lacking,
+            TransactionalIndex = Lacking,
         };
 
     /// <summary>Redis keeps its data in memory, and does not keep notifications for a disconnected consumer.</summary>
@@ -99,8 +98,8 @@ internal static class StoreFeatures
             LocalIndex = Lacking,
             AsyncIndex = Lacking,
             TransactionalIndex = Lacking,
-            ChangeLog = Tolerated,
-            Storage = Tolerated,
+            ChangeLog = Lacking,
+            Storage = Lacking,
         };
 
     /// <summary>A local secondary index of DynamoDB is queried within one partition key, and keys have none.</summary>

@@ -15,7 +15,7 @@ internal static class TypicalCpu
         Threads = 1,
         DescribeExtraCost = (requested, isWrite) =>
             isWrite && requested.WriteLevel is { } level && level != OperationLevel.One
-                ? "WAIT is a second command, which the model does not charge. Include a read in 'cpu.write'."
+                ? "WAIT is a second command, which the model does not charge."
                 : null,
     };
 
@@ -64,7 +64,7 @@ internal static class TypicalCpu
         HasRowContention = true,
         DescribeExtraCost = (requested, isWrite) =>
             !isWrite && requested.ReadLevel?.Kind == LevelKind.Linearizable
-                ? "A real linearizable read also writes to the oplog. Give 'cpu.read' the cost of a write."
+                ? "A real linearizable read also writes to the oplog."
                 : null,
     };
 

@@ -16,39 +16,55 @@ internal static class VisibilityGaps
     public static ModelGap RestartedPatroniStandby { get; } =
         ModelGap.Conditional(
             "Patroni starts no standby while it cannot reach its DCS.",
-            Warning(
+            new GapCondition(
                 "Patroni starts no standby while it cannot reach its DCS. In the model, such a standby served reads.",
                 "Restart the standby after the partition",
+                GapClaims.GoodService,
                 run =>
-                    run.Met(Circumstance.StandbyRestartedWithoutArbiter)
-                    && run.Met(Circumstance.WeakStandbyRead)
+                    run.Met(Circumstance.WeakStandbyRead)
+                        ? run.FirstTimeOf(Circumstance.StandbyRestartedWithoutArbiter)
+                        : null
             )
+            {
+                Affects = one => one.ReadsReplicas,
+            }
         );
 
     public static ModelGap CassandraHintThrottle { get; } =
         ModelGap.Conditional(
             "The throttle on the delivery of hints.",
-            Warning(
+            When(
                 "A Cassandra node delivers at most 1 MiB of hints a second, so a returning replica stays stale for "
                     + "longer. The model delivered more at once.",
-                "Add that time to the replicas' convergence",
+                "Shorten the outage, or write less during it",
+                GapClaims.UpperBounds,
                 run => run.Met(Circumstance.LargeHandoff)
-            )
+            ) with
+            {
+                Names = ["convergence", "stale_reads", "staleness"],
+                Affects = one => !one.HasReads || one.StaleAges.Any(),
+            }
         );
 
     public static GapCondition CassandraRepair { get; } =
-        Warning(
+        When(
             "Cassandra's repair fails while a replica is down. The model repaired the others, as with --force.",
             "Start the repair after the outage",
+            GapClaims.UpperBounds,
             run =>
                 run.Faults.Any(fault =>
                     fault.Kind.Name == "repair"
                     && run.Outages.Any(one => one.Start <= fault.Start && !(one.End <= fault.Start))
                 )
-        );
+        ) with
+        {
+            Names = ["convergence", "resurrected_keys"],
+        };
 
     public static GapCondition DynamoClock { get; } =
-        Warning(
+        Assumed(
+            "hybrid-clock",
+            "a hybrid clock orders the writes of regions",
             "How DynamoDB orders the writes of regions whose clocks differ is not published. The model's hybrid "
                 + "clock is the best case.",
             "Write each key in only one region",
@@ -61,7 +77,8 @@ internal static class VisibilityGaps
 
     public static GapCondition DynamoLag { get; } =
         AssumedLag(
-            "500 ms between regions. AWS says usually within a second",
+            "500 ms between regions",
+            "AWS says usually within a second",
             "multi-leader.regional.lag",
             run =>
                 run.Product!.Choice(DynamoDb.Mode) == "EVENTUAL"
@@ -72,14 +89,16 @@ internal static class VisibilityGaps
 
     public static GapCondition CosmosLag { get; } =
         AssumedLag(
-            "5 to 50 ms between regions, plus the network. Azure bounds it only at 15 minutes",
+            "5 to 50 ms between regions, plus the network",
+            "Azure bounds it only at 15 minutes",
             "primary-backup.regions.lag",
             run => IsSame(OptionsOf(run).Regions?.Lag, CosmosDb.RegionLag) && HasRemoteStaleRead(run)
         );
 
     public static GapCondition AuroraRegionLag { get; } =
         AssumedLag(
-            "up to 0.1 to 0.7 s between regions. AWS says typically under a second",
+            "up to 0.1 to 0.7 s between regions",
+            "AWS says typically under a second",
             "primary-backup.regions.lag",
             run =>
                 IsSame(OptionsOf(run).Regions?.Lag, AuroraGlobal.RegionLag)
@@ -88,21 +107,25 @@ internal static class VisibilityGaps
         );
 
     public static GapCondition AuroraReaderLag { get; } =
-        AssumedLag("5 to 20 ms. AWS says usually much less than 100 ms", "replication.lag", run =>
+        AssumedLag("5 to 20 ms", "AWS says usually much less than 100 ms", "replication.lag", run =>
             IsSame(OptionsOf(run).Lag, AmazonDatabases.ReaderLag)
             && run.Met(Circumstance.StandbyRead)
             && StaleAgesOf(run).Any(age => age <= LagMax)
         );
 
-    private static GapCondition AssumedLag(string lag, string key, Func<ComponentRun, bool> isMet) =>
-        Warning(
-            $"The stale reads depend on an assumed lag of {lag}.",
+    private static GapCondition AssumedLag(
+        string lag,
+        string source,
+        string key,
+        Func<ComponentRun, bool> isMet
+    ) =>
+        Assumed(
+            "lag",
+            $"a lag of {lag}",
+            $"The stale reads depend on an assumed lag of {lag}. {source}.",
             $"Set '{key}' to your measured lag",
             isMet
-        ) with
-        {
-            IsOfStaleness = true,
-        };
+        );
 
     /// <summary>Compares the means of one fixed sample, because distributions have no equality.</summary>
     private static bool IsSame(Distribution? lag, Distribution assumed) =>

@@ -35,7 +35,10 @@ internal sealed class DriverRing(World world, RingView ring, IReadOnlyList<Node>
         {
             RunNotes
                 .Of(deployment.World)
-                .Add($"'dc-failover' has no effect, because '{component}' has only one datacenter.");
+                .Add(
+                    "idle-key",
+                    $"'dc-failover' has no effect, because '{component}' has only one datacenter."
+                );
         }
 
         return shown;

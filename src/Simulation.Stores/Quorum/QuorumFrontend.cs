@@ -51,6 +51,7 @@ internal sealed class QuorumFrontend(
                 RunNotes
                     .Of(coordinator.Context.World)
                     .Add(
+                        "lightweight-writes",
                         "A workload with 'cas' also sends its writes as lightweight transactions. Plain writes "
                             + "would be faster, but not linearizable with them."
                     );

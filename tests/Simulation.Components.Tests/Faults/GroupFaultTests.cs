@@ -73,15 +73,13 @@ public sealed class GroupFaultTests
     }
 
     [Fact]
-    public void Membership_change_has_no_effect_on_a_store_with_fixed_members()
-    {
-        RunResult run = FaultScenario.Run(
-            "{id: swap, at: 3s, for: 5s, inject: membership-change, component: store}",
-            "kind: kv-store, protocol: quorum"
+    public void Membership_change_is_refused_for_a_store_with_fixed_members() =>
+        Assert.Throws<InvalidDataException>(() =>
+            FaultScenario.Run(
+                "{id: swap, at: 3s, for: 5s, inject: membership-change, component: store}",
+                "kind: kv-store, protocol: quorum"
+            )
         );
-
-        Assert.True(run.Faults[0].TouchedNothing);
-    }
 
     [Fact]
     public void Forced_split_brain_loses_acknowledged_writes_in_primary_backup()

@@ -17,37 +17,28 @@ public sealed class StorePlanTests
 
     [Theory]
     [InlineData(Transactional + ", replication: {protocol: chain}", "'isolation' selects the raft protocol")]
-    [InlineData(Transactional + ", replication: {consistency: eventual}", "eventual' is ignored")]
+    [InlineData(Transactional + ", replication: {consistency: eventual}", "eventual' does not apply")]
     [InlineData("product: patroni, replication: {consistency: typo}", "selects the primary-backup protocol")]
     [InlineData(Asynchronous + ", index: {kind: global}", "not modelled for shards of the primary-backup")]
     [InlineData("kind: kv-store, protocol: quorum, replication: {factor: 5}", "only 3 of them")]
-    public void An_ignored_value_gets_a_warning_that_the_report_repeats(string component, string message)
-    {
-        LoadResult loaded = Load(component, workload: "rate: 1/s");
-
-        AssertWarns(loaded, message);
-        Assert.Contains(TestScenario.RunWithNamedModels(loaded.Cells[0]).Notes, note =>
-            note.Contains(message, StringComparison.Ordinal)
-        );
-    }
+    public void A_value_that_cannot_be_honoured_is_refused(string component, string message) =>
+        AssertRefuses(Load(component, workload: "rate: 1/s"), message);
 
     [Fact]
-    public void An_ignored_protocol_is_reported_although_another_cell_uses_the_key() =>
-        AssertWarns(
+    public void An_ignored_protocol_is_refused_although_another_cell_uses_the_key() =>
+        AssertRefuses(
             Load(
                 Transactional + ", replication: {protocol: '${p}'}",
                 "params: {p: raft}\nmatrix: {p: [raft, quorum]}"
             ),
-            "quorum' is ignored"
+            "quorum' does not apply"
         );
 
     [Fact]
-    public void Queries_of_a_global_index_on_asynchronous_shards_get_a_warning() =>
-        Assert.Contains(
-            Load(Asynchronous + ", index: {kind: global}", workload: "kind: records, rate: 1/s").Problems,
-            one =>
-                one.Severity == ProblemSeverity.Warning
-                && one.Message.Contains("does not support queries", StringComparison.Ordinal)
+    public void A_fault_that_cannot_act_is_refused() =>
+        AssertRefuses(
+            Load(Transactional, "faults: [{id: f, at: 1s, inject: move-replica, component: db}]"),
+            "no 'isolation'"
         );
 
     [Theory]
@@ -62,11 +53,6 @@ public sealed class StorePlanTests
     }
 
     [Theory]
-    [InlineData(
-        Transactional,
-        "faults: [{id: f, at: 1s, inject: move-replica, component: db}]",
-        "no 'isolation'"
-    )]
     [InlineData(Asynchronous, "swarm: {faults: [add-shard], chance: 100%}", "own faults do too")]
     [InlineData("product: etcd", "swarm: {faults: [move-leaders]}", "never draws 'move-leaders'")]
     [InlineData("product: etcd", "swarm: {faults: [crash, pause], without: [crash]}", "'without' lists it")]
@@ -159,4 +145,9 @@ public sealed class StorePlanTests
         Assert.Contains(message, Assert.Single(loaded.Problems).Message, StringComparison.Ordinal);
         Assert.NotEmpty(loaded.Cells);
     }
+
+    private static void AssertRefuses(LoadResult loaded, string message) =>
+        Assert.Contains(loaded.Problems, one =>
+            one.Severity == ProblemSeverity.Error && one.Message.Contains(message, StringComparison.Ordinal)
+        );
 }

@@ -14,9 +14,7 @@ public sealed class ManagedPartitionTests
     [InlineData(DynamoDb, ByLoad, "count: 1", 20)]
     [InlineData(DynamoDb, "automatic: {split-load: 15/s}", "count: 1000", 20)]
     [InlineData(DynamoDb, BySize, "count: 1000, preload: true", 40)]
-    [InlineData(CosmosDb, ByLoad, "count: 1000", 20)]
     [InlineData(CosmosDb, BySize, "count: 1000, preload: true", 40)]
-    [InlineData(CosmosDb, "automatic: {split-keys: 5, " + Fast + "}", "count: 1000", 100)]
     [InlineData(CosmosDb, "slots: 3, " + BySize, "count: 1000", 60)]
     [InlineData(CosmosDb, "slots: 3, " + BySize, "count: 1", 20)]
     public void Each_partition_serves_its_capacity(

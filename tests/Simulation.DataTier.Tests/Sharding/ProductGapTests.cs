@@ -135,8 +135,8 @@ public sealed class ProductGapTests
         RunResult avoided = Run(yaml.Replace(old, neighbour, StringComparison.Ordinal));
 
         Assert.True(met.Expectations[0].HeldOnlyInModel, $"{met.Expectations[0]}");
-        Assert.Single(met.Gaps, gap => !gap.IsOnlyWarning);
-        Assert.DoesNotContain(avoided.Gaps, gap => !gap.IsOnlyWarning);
+        Assert.Single(met.Gaps);
+        Assert.Empty(avoided.Gaps);
         TestScenario.AssertHeld(avoided);
     }
 

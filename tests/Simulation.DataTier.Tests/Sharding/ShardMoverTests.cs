@@ -182,7 +182,7 @@ public sealed class ShardMoverTests
     }
 
     [Fact]
-    public void Single_shard_whose_workload_cannot_use_routers_still_loads()
+    public void Single_shard_whose_workload_cannot_use_routers_cannot_grow()
     {
         LoadResult result = new MoveScenario(
             MongoDb + ", isolation: snapshot-isolation",
@@ -190,7 +190,7 @@ public sealed class ShardMoverTests
             Grow
         ).Validate();
 
-        Assert.NotEmpty(result.Cells);
+        Assert.Empty(result.Cells);
         Assert.Contains("adds routers", string.Concat(result.Problems), StringComparison.Ordinal);
     }
 

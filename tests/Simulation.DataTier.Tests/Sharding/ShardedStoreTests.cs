@@ -122,13 +122,12 @@ public sealed class ShardedStoreTests
     }
 
     [Fact]
-    public void Resharding_has_no_effect_on_a_protocol_without_a_log()
-    {
-        RunResult result = Run(Change("add-shard"), "protocol=quorum");
-
-        Assert.Equal("touched nothing", result.Faults[0].Effect);
-        Assert.Equal(0, Total(result, "parts-moved"));
-    }
+    public void Resharding_is_refused_for_a_protocol_without_a_log() =>
+        Assert.Contains(
+            "no single log",
+            Assert.Throws<InvalidDataException>(() => Run(Change("add-shard"), "protocol=quorum")).Message,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void Queued_reads_of_the_same_key_are_coalesced()

@@ -196,17 +196,14 @@ public sealed class ProductIsolationTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("product: patroni, isolation: cursor-stability", "which locks reads and writes")]
-    [InlineData("product: mysql-orchestrator, isolation: snapshot", "in which the first committer wins")]
-    [InlineData("product: mongodb, isolation: read-committed", "which locks only writes")]
-    [InlineData(Ssi + ", concurrency: optimistic", "which validates reads at commit")]
-    public void A_level_that_the_product_lacks_loads_with_a_warning(string keys, string mechanism)
-    {
-        using var player = new ModelPlayer(keys);
-        Assert.EndsWith(
-            mechanism,
-            Assert.Single(IgnoredDatabaseOptions.Of(player.Options)).Message,
+    [InlineData("product: patroni, isolation: cursor-stability", "has no 'isolation: cursor-stability'")]
+    [InlineData("product: mysql-orchestrator, isolation: snapshot", "has no 'isolation: snapshot'")]
+    [InlineData("product: mongodb, isolation: read-committed", "has no 'isolation: read-committed'")]
+    [InlineData(Ssi + ", concurrency: optimistic", "has no 'concurrency: optimistic'")]
+    public void A_level_that_the_product_lacks_is_refused(string keys, string reason) =>
+        Assert.Contains(
+            reason,
+            Assert.Throws<InvalidDataException>(() => new ModelPlayer(keys)).Message,
             StringComparison.Ordinal
         );
-    }
 }

@@ -193,7 +193,7 @@ public sealed class ConsumerTargetTests
     [Theory]
     [InlineData("1s")]
     [InlineData("5s")]
-    public void Timeout_of_a_messages_workload_is_a_warning(string timeout)
+    public void Timeout_of_a_messages_workload_is_refused(string timeout)
     {
         var loaded = Load(
             Text(Topic, Raft, "", "lost_writes == 0").MustReplace("lasts:", $"timeout: {timeout}, lasts:")
@@ -204,7 +204,7 @@ public sealed class ConsumerTargetTests
             Assert.Single(loaded.Problems).Message,
             StringComparison.Ordinal
         );
-        Assert.NotEmpty(loaded.Cells);
+        Assert.Empty(loaded.Cells);
     }
 
     [Fact]

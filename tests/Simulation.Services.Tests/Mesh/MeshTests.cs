@@ -45,7 +45,7 @@ public sealed class MeshTests
         Expect(
             "like: linkerd, breaker: {}",
             "{id: f, at: 10s, for: 20s, inject: reject, nodes: [s1, s2, s3]}",
-            "availability == 0%\n    during: 12s..29s",
+            "api.arrivals == 0\n    during: 12s..29s",
             "availability >= 99.9%\n    during: 32s..59s"
         );
 

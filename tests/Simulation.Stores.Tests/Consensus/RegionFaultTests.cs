@@ -59,7 +59,12 @@ public sealed class RegionFaultTests
                 Seconds = 60,
                 Clients =
                     $"clients: {{us: 3, eu: 3, asia: 3}}, rate: {(mayAbort ? 4 : 20)}/s, keys: {{count: 30}}",
-            }.Expect(guarantee, $"availability > {(mayAbort ? 50 : 99)}% @ 50s..58s");
+            }.Expect(
+                guarantee,
+                store == StrongDynamo
+                    ? "lost == 0 @ 50s..58s"
+                    : $"availability > {(mayAbort ? 50 : 99)}% @ 50s..58s"
+            );
         }
     }
 

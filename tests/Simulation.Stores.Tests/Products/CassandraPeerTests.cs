@@ -103,20 +103,16 @@ public sealed class CassandraPeerTests
         );
 
     [Fact]
-    public void Suspect_for_replaces_gossip_and_is_reported()
-    {
-        RunResult run = new CassandraScenario(
-            All + ", quorum: {suspect-for: 5s}",
-            "at: 2s, inject: crash, nodes: [n3]"
-        )
-        {
-            Load = WritesOnFirstNode,
-            Seconds = 8,
-        }.Run();
-
-        Assert.Contains(Between(run, 4, 8), IsUnavailable);
-        Assert.Contains(run.Notes, note => note.Contains("no such setting", StringComparison.Ordinal));
-    }
+    public void Suspect_for_is_refused() =>
+        Assert.Contains(
+            "phi_convict_threshold",
+            Assert
+                .Throws<InvalidDataException>(() =>
+                    new CassandraScenario(All + ", quorum: {suspect-for: 5s}", "").Run()
+                )
+                .Message,
+            StringComparison.Ordinal
+        );
 
     /// <summary>Of the writes during the pause, n3 applies those of the last 2 s, and misses 8 s of 20 a second.</summary>
     [Theory]

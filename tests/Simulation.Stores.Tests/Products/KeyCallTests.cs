@@ -195,7 +195,6 @@ public sealed class KeyCallTests
 
     [Theory]
     [InlineData(Cockroach + ", " + GlobalIndex)]
-    [InlineData(Cockroach + ", isolation: none, index: {kind: global}")]
     [InlineData(Cockroach + ", isolation: none, index: {kind: local}")]
     public void An_expired_record_stays_in_the_index_until_the_job_deletes_it(string keys)
     {

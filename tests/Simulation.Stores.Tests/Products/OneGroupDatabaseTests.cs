@@ -44,7 +44,11 @@ public sealed class OneGroupDatabaseTests
     [InlineData(CosmosDb, 4)]
     public void Processing_limits_apply_at_the_server_that_a_client_calls(string product, int servers)
     {
-        Assert.InRange(LatenciesOf($"{product}, kind: database, service-time: 30ms", "")[0], 0.03, 0.035);
+        Assert.InRange(
+            LatenciesOf($"{product}, kind: database, service-time: 30ms, workers: off", "")[0],
+            0.03,
+            0.035
+        );
 
         // Each server gets requests for 16 s. Weak reads reach all servers of the three regions.
         Assert.InRange(

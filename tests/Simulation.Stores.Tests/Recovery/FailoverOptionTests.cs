@@ -124,7 +124,7 @@ public sealed class FailoverOptionTests
     [InlineData("kv-store, replication: {mode: async}", 0)]
     [InlineData("database, shards: 2, product: patroni", 0)]
     [InlineData("database, primary: a, replicas: [b, c]", 0)]
-    public void Primary_backup_settings_with_another_protocol_give_a_warning(string kind, int warnings)
+    public void Primary_backup_settings_with_another_protocol_are_refused(string kind, int errors)
     {
         string text = new RecoveryScenario(
             $"db: {{kind: {kind}, primary-backup: {{step-down-after: 100ms}}}}"
@@ -137,8 +137,8 @@ public sealed class FailoverOptionTests
                 .Problems,
         ];
 
-        Assert.Equal(warnings, problems.Length);
-        Assert.All(problems, problem => Assert.Equal(ProblemSeverity.Warning, problem.Severity));
+        Assert.Equal(errors, problems.Length);
+        Assert.All(problems, problem => Assert.Equal(ProblemSeverity.Error, problem.Severity));
     }
 
     [Fact]

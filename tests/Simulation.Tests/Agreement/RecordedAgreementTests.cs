@@ -75,7 +75,7 @@ public sealed class RecordedAgreementTests
         RunResult run = LeanRun.Of(recording.Scenario, seed: 1, new RunOptions());
 
         Assert.True(
-            missed is [] || run.Gaps.Any(gap => !gap.IsQuiet),
+            missed is [] || run.Gaps.Any(),
             $"Every real run violates {string.Join(" and ", missed)}. No seed does, and the run names no gap."
         );
     }

@@ -41,7 +41,7 @@ internal static class ServiceScenario
                         policy: {timeout: {{design.CacheTimeoutMs}}ms}
                         on-miss: [{call: db}]
               cache: {kind: cache, of: db, nodes: 1, entries: {{recording.Entries}}, ttl: {{design.TtlSeconds}}s, warm: true}
-              db: {kind: database, service-time: {{TimeOf(design, design.QueryMs)}} }
+              db: {kind: database, service-time: {{TimeOf(design, design.QueryMs)}}, workers: off}
             workload:
               - name: users
                 target: haproxy

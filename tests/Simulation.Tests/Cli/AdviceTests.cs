@@ -17,7 +17,7 @@ public sealed class AdviceTests : IDisposable
     public void Dispose() => _site.Dispose();
 
     [Theory]
-    [InlineData("kind: database, service-time: 10ms", "set 'workers'")]
+    [InlineData("kind: database, service-time: 1s", "'workers: 1'")]
     [InlineData("kind: database, service-time: 10ms, workers: 2", null)]
     [InlineData("kind: database, service-time: 10ms, workers: off", null)]
     [InlineData("kind: database, service-time: 10ms, capacity: 100/s", null)]

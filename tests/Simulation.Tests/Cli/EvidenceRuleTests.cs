@@ -85,7 +85,7 @@ public sealed class EvidenceRuleTests
         string element
     )
     {
-        var junit = InProcessCli.Run(scenario, "run", "-", "--no-report", "--output=junit");
+        var junit = InProcessCli.Run(scenario, "run", "-", "--no-report", "--seed=1", "--output=junit");
 
         AssertExit(exit, junit);
         Assert.Single(XDocument.Parse(junit.Output).Descendants(element));

@@ -55,7 +55,9 @@ public sealed class InterruptedRunTests : IDisposable
         string file = Path.Combine(_folder, "cut.yaml");
         File.WriteAllText(file, Scenario.MustReplace("[1s, 10h]", "[2s]"));
 
-        string output = InProcessCli.Run("", "run", file, "--no-report", "-q", "-o", "junit").Output;
+        string output = InProcessCli
+            .Run("", "run", file, "--no-report", "-q", "--seed=1", "-o", "junit")
+            .Output;
 
         Assert.Single(XDocument.Parse(output).Descendants("testcase"));
     }

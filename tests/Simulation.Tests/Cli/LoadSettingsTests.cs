@@ -69,6 +69,7 @@ public sealed class LoadSettingsTests
                 .. Permissions,
                 "RealPath",
                 "IsBesideReal",
+                "IsDerived",
                 "IsStored",
                 "Metrics",
                 "MeasuresLoad",

@@ -39,8 +39,8 @@ public sealed class RecordedThroughputTests
                 string context = $"{costs[0]} {name}: {rate:0}/s, error {error:P0}, published {published}/s";
 
                 Assert.True(Math.Abs(rate / published - 1) < 0.05, context);
-                Assert.True(error <= 0.4 || WarningsOf(run) is not "", context);
-                Assert.True(error > 0.15 || WarningsOf(run) is "", context);
+                Assert.True(error <= 0.4 || run.Gaps.Any(), context);
+                Assert.True(error > 0.15 || !run.Gaps.Any(), context);
                 errors.AddRange(name.StartsWith("fit-", StringComparison.Ordinal) ? [] : [error]);
             }
         }
@@ -50,16 +50,20 @@ public sealed class RecordedThroughputTests
     }
 
     [Theory]
-    [InlineData("postgres", "one-key-1", "hot-key-cpu")]
-    [InlineData("postgres", "fit-write", "")]
-    [InlineData("redis", "one-key-1", "")]
-    [InlineData("redis", "write-3-acknowledged", "level-cpu")]
-    [InlineData("mongodb", "read-3-linearizable", "level-cpu")]
-    public void Work_that_costs_more_on_the_real_server_warns(string product, string name, string expected)
+    [InlineData("postgres", "one-key-1", true)]
+    [InlineData("postgres", "fit-write", false)]
+    [InlineData("redis", "one-key-1", false)]
+    [InlineData("redis", "write-3-acknowledged", true)]
+    [InlineData("mongodb", "read-3-linearizable", true)]
+    public void Work_that_costs_more_on_the_real_server_is_a_known_gap(
+        string product,
+        string name,
+        bool isGap
+    )
     {
         ScenarioCell cell = Load(product, "read=20ms", "write=20ms").Single(one => one.Cell[0].Value == name);
 
-        Assert.Equal(expected, WarningsOf(TestScenario.RunWithNamedModels(cell)));
+        Assert.Equal(isGap, TestScenario.RunWithNamedModels(cell).Gaps.Any());
     }
 
     /// <summary>The tolerance is about the range of a configuration's rounds.</summary>
@@ -76,12 +80,6 @@ public sealed class RecordedThroughputTests
         Assert.Equal(1, read.TotalSeconds * 1e6 / Recorded(server, "fit-read", LeaderCpuColumn), 0.25);
         Assert.Equal(1, write.TotalSeconds * 1e6 / Recorded(server, "fit-write", LeaderCpuColumn), 0.25);
     }
-
-    private static string WarningsOf(RunResult run) =>
-        string.Join(
-            ' ',
-            run.Assumptions.Select(one => one.Id).Where(id => id is "hot-key-cpu" or "level-cpu")
-        );
 
     private static IReadOnlyList<ScenarioCell> Load(string product, params string[] sets) =>
         TestScenario.Load(

@@ -70,8 +70,8 @@ public sealed class ProductFeatureTests
     [InlineData("product: redis-cluster, " + ChangeLog)]
     [InlineData("product: spanner, isolation: none, " + Async)]
     [InlineData("replication: {protocol: chain}, " + ChangeLog)]
-    public void A_combination_that_a_release_accepts_only_warns(string store) =>
-        Assert.Equal(ProblemSeverity.Warning, ProblemOf($"kind: database, {store}").Severity);
+    public void A_combination_that_the_product_lacks_is_refused(string store) =>
+        Assert.Equal(ProblemSeverity.Error, ProblemOf($"kind: database, {store}").Severity);
 
     [SlowTheory]
     [InlineData("product: vitess, " + Local, 3)]

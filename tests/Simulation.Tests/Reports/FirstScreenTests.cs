@@ -191,7 +191,7 @@ public sealed class FirstScreenTests
         );
         Assert.Matches(@"\nWhy\n.*b1.* accepted", Brief(report));
         Assert.Matches(
-            @"""verdict doubtful"">Lost writes: \d+\? The scenario has no",
+            @"""verdict doubtful"">Lost writes: &gt;= \d+\. The scenario has no",
             HtmlReport.Write(report)
         );
     }
@@ -259,7 +259,7 @@ public sealed class FirstScreenTests
                 run with
                 {
                     Faults = [run.Faults[0] with { TouchedNothing = true }],
-                    Notes = ["An option was not applied."],
+                    Warnings = [new("note", "An option was not applied.")],
                     Offences = ["a real timer was set"],
                     StoppedBecause = "too many errors",
                 },

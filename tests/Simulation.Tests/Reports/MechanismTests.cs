@@ -263,7 +263,10 @@ public sealed class MechanismTests
         "rolling-update-under-load",
         "^(?=.*without a readiness probe)(?=.*drained:v2 could not be pulled).*without a preStop delay"
     )]
-    [InlineData("dr-strategies", "shipped its writes only after .* the decision to fail over took 60s")]
+    [InlineData(
+        "dr-strategies",
+        "shipped its writes only after .* the decision to fail over was due only after 60s"
+    )]
     [InlineData("mesh-retry-budget", "the mesh retried a failed call")]
     [InlineData("sidecar-crash", "the mesh could not connect to a replica")]
     [InlineData("four-nines", "took over in .* had to cross regions")]

@@ -19,7 +19,11 @@ public sealed class ReasonTests
     [InlineData("busy-pod", @"Failed liveness probes caused \d+ restarts", "readiness")]
     [InlineData("stalled-disk", "because the disk of db on db-1 was stalled", "for (a|the) lock")]
     [InlineData("backlog-stale-read", "Stale read: .* faster than its workers applied", "not found")]
-    [InlineData("backlog-promotion", "could start only .*; the decision to fail over took", "No cause")]
+    [InlineData(
+        "backlog-promotion",
+        "could start only .*; the decision to fail over was due only after",
+        "No cause"
+    )]
     [InlineData(
         "skewed-shards",
         "4 or 8 shards(?s).* above the capacity of 200/s",

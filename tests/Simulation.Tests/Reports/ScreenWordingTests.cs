@@ -63,11 +63,11 @@ public sealed class ScreenWordingTests
             new Report([
                 report.Runs[0] with
                 {
-                    Notes = ["One.", "Both."],
+                    Warnings = [new("note", "One."), new("note", "Both.")],
                 },
                 report.Runs[1] with
                 {
-                    Notes = ["Both."],
+                    Warnings = [new("note", "Both.")],
                 },
             ])
         );
@@ -147,7 +147,7 @@ public sealed class ScreenWordingTests
                     duration: 12s
                     topology: {regions: {lab: {nodes: [b1, b2, b3, b4, b5]} } }
                     components: {log: {kind: message-broker, partitions: 1, replicas: {{replicas}}, min-in-sync: 2} }
-                    workload: [{name: writer, kind: messages, target: log, rate: 20/s, timeout: 1s}]
+                    workload: [{name: writer, kind: messages, target: log, rate: 20/s, producer: {timeout: 1s, attempt-timeout: 500ms} }]
                     faults: [{id: f, at: 4s, inject: {{fault}} }]
                     """
                 )

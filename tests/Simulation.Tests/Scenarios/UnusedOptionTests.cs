@@ -41,13 +41,13 @@ public sealed class UnusedOptionTests
         "kind: service, calls: [db], balance: {choices: 4}}\n  db: {kind: database",
         "'choices' has no effect without 'by: choices'"
     )]
-    public void An_unused_key_gives_a_warning_and_the_scenario_still_runs(string component, string message)
+    public void An_unused_key_is_refused(string component, string message)
     {
         LoadResult result = Load(component);
 
         Problem problem = Assert.Single(result.Problems);
-        Assert.Equal((ProblemSeverity.Warning, message), (problem.Severity, problem.Message));
-        Assert.Single(result.Cells);
+        Assert.Equal((ProblemSeverity.Error, message), (problem.Severity, problem.Message));
+        Assert.Empty(result.Cells);
     }
 
     [Theory]
@@ -64,12 +64,15 @@ public sealed class UnusedOptionTests
         Assert.Empty(Load(QuorumInMatrix, Matrix("raft, quorum, chain")).Problems);
 
     [Fact]
-    public void A_key_that_no_matrix_cell_uses_gives_one_warning_at_the_key()
+    public void A_key_that_another_value_of_a_parameter_would_use_is_dropped()
     {
-        Problem problem = Assert.Single(Load(QuorumInMatrix, Matrix("raft, chain")).Problems);
+        LoadResult result = Load(QuorumInMatrix, Matrix("raft, chain"));
 
-        Assert.Equal((6, 45), (problem.Where.Line, problem.Where.Column));
-        Assert.Equal("remove 'quorum', or use the quorum protocol", problem.Suggestion);
+        Assert.Empty(result.Problems);
+        Assert.All(result.Cells, cell =>
+            Assert.Contains("'quorum' has no effect", Assert.Single(cell.Ignored), StringComparison.Ordinal)
+        );
+        Assert.DoesNotContain("quorum", result.Cells[0].Resolved, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -77,7 +80,7 @@ public sealed class UnusedOptionTests
         Assert.Empty(Load(QuorumInMatrix, Matrix("raft, quorum"), "p=raft").Problems);
 
     [Fact]
-    public void A_client_setting_that_producers_do_not_use_gives_a_warning() =>
+    public void A_client_setting_that_producers_do_not_use_is_refused() =>
         Assert.Equal(
             "'roam' has no effect on a workload of kind 'messages'",
             Assert
@@ -91,7 +94,7 @@ public sealed class UnusedOptionTests
         );
 
     [Fact]
-    public void A_mix_that_the_kind_ignores_gives_a_warning() =>
+    public void A_mix_that_the_kind_ignores_is_refused() =>
         Assert.Equal(
             "'mix' has no effect on a workload of kind 'visibility'",
             Assert

@@ -13,4 +13,4 @@ topology:
     - {between: [home, r2], latency: 40ms, bandwidth: 20Mbit/s}
 components: {db: {product: mongodb, w: 1}}
 workload: [{name: loader, target: db, clients: {home: 1}, think: 100ms, value: 1MB, mix: {write: 100%}, keys: {count: 1000}}]
-expect: [{that: availability == 100%}]
+expect: [{that: elections == 0}]

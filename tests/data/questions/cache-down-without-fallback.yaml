@@ -1,7 +1,7 @@
 # https://github.com/colinmollenhour/Cm_Cache_Backend_Redis/issues/6
 # Does a site stay up while its only Redis is down? Only if its code falls back to the database. A plain call to a
 # cache always does, so the screen must say that it assumed so.
-# screen: Assumption cache-fallback: A call to 'redis' went to 'db'
+# screen: assumed: calls go to db if redis does not answer
 # not: had a replica down|cache-relay
 scenario: v1
 name: cache-down-without-fallback

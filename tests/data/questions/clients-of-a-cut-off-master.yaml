@@ -1,7 +1,7 @@
 # https://github.com/redis/redis/issues/3138
 # A master of a Redis Cluster is cut off from the other servers, but not from the clients. Do they recover? Only if they
 # ask another node for the slot map after CLUSTERDOWN, so the screen must say that these clients do.
-# screen: A client that keeps its slot map
+# screen: clients reload the slot map
 scenario: v1
 name: clients-of-a-cut-off-master
 duration: 20s

@@ -2,7 +2,7 @@
 # The coordinator of a two-phase commit is lost with its disk. Are the locks ever released? No: prepared transactions
 # block for ever (Gray and Lamport, Consensus on Transaction Commit). New keys hide that, so the screen must say so.
 # screen: still held their locks at the end.*max-writes-per-key
-# screen: availability +[\d.]+%\?
+# screen: availability +<= [\d.]+%
 scenario: v1
 name: coordinator-lost-for-good
 duration: 12s

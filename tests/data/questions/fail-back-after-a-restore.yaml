@@ -1,7 +1,7 @@
 # https://github.com/MicrosoftDocs/azure-docs/issues/58533
 # How does a database fail back after a restore in another region? By hand, because the restored server is independent.
 # The model resynchronizes the old primary, so the screen must say that. About 30 s of writes at 1/s are lost.
-# screen: Assumption rejoin
+# screen: a replaced primary rejoins by itself
 scenario: v1
 name: fail-back-after-a-restore
 duration: 330s

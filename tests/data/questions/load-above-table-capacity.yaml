@@ -3,7 +3,7 @@
 # and throttles the others at once. A loader below the capacity is never throttled, and one burst spends unused capacity.
 # screen: at most 25/s per region
 # screen: \(throttled\)
-# screen: If the table had spare capacity before the run
+# screen: no burst capacity from before the run
 # not: queue
 scenario: v1
 name: load-above-table-capacity

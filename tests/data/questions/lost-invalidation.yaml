@@ -1,6 +1,6 @@
 # https://github.com/redis/redis/issues/11767
 # Does a near cache stay stale after it misses an invalidation? Yes, beyond the reconnection.
-# screen: a copy in front of db was out of date
+# screen: a cached copy of data from db was out of date
 scenario: v1
 name: lost-invalidation
 duration: 27s

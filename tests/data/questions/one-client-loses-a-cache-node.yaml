@@ -1,7 +1,7 @@
 # https://github.com/twitter/twemproxy/issues/134
 # One of several clients cannot reach one memcached server. Do the clients disagree? Yes: its writes no longer
 # invalidate that server's entries. The model relays its calls through another node, so the screen must say so.
-# screen: Assumption cache-relay: A caller that was cut off from a node of 'cache'
+# screen: stale reads +>= [1-9]
 # not: cache-fallback
 scenario: v1
 name: one-client-loses-a-cache-node

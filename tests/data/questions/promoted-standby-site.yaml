@@ -1,7 +1,7 @@
 # https://github.com/patroni/patroni/issues/2587
 # A standby cluster is promoted while the primary cluster runs. Is that a split brain? Yes, because each has its own DCS.
 # The model has one DCS, so the screen must say why it loses nothing.
-# screen: All regions share one DCS
+# screen: all regions share one DCS
 scenario: v1
 name: promoted-standby-site
 duration: 15s

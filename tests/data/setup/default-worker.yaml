@@ -3,7 +3,7 @@ scenario: v1
 name: default-worker
 duration: 8s
 components:
-  db: {product: mysql-orchestrator, service-time: 6ms}
+  db: {product: mysql-orchestrator, service-time: 6ms, workers: off}
   api:
     kind: service
     pools: {db: {size: 200}}

@@ -39,8 +39,9 @@ internal static class RepeatedRequests
     public static void CountJoinedRetry(World world) =>
         RunNotes
             .Of(world)
-            .Assume(
+            .State(
                 "retried-transaction",
+                "a retry continues its transaction",
                 "A retry continued the transaction of an attempt that had timed out, or got its outcome. A client "
                     + "without idempotency keys runs the transaction again, which takes as long and can apply a write "
                     + "twice. To model that, put the retry in the 'policy' of a service."

@@ -275,8 +275,9 @@ internal sealed class QueueConsumer(
     {
         RunNotes
             .Of(World)
-            .Assume(
+            .State(
                 "consumer-reconnect",
+                $"consumers reconnect after {RecoveryPause}",
                 $"A consumer that lost its connection waited {RecoveryPause} before it connected again, as "
                     + "RabbitMQ's .NET client does by default. Other clients can be back at once."
             )

@@ -27,7 +27,7 @@ internal static class ComponentsSection
         html.Raw("<details>")
             .Element(
                 "summary",
-                $"{Figures.Some(names.Count, "component and network metric")}, seed {report.Seeds[0]}"
+                $"{Figures.Some(names.Count, "component and network metric")}, seed {report.Seed}"
             )
             .Table(
                 names.Count > RowsMax ? $"The first {RowsMax}; metrics.csv has all of them" : "",

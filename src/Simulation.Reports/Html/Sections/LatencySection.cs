@@ -86,11 +86,11 @@ internal static class LatencySection
         return
         [
             view.Design.RowLabel,
-            view.Design.PerRun(latencies.Count),
+            Figures.Count(latencies.Count),
             .. Quantiles.Select(quantile => QuantileCell(latencies, quantile.Permille)),
             FormatDuration(latencies.Count == 0 ? null : latencies[^1]),
-            view.Design.PerRun(window.Refused),
-            view.Design.PerRun(window.Lost),
+            Figures.Count(window.Refused),
+            Figures.Count(window.Lost),
         ];
     }
 

@@ -18,11 +18,11 @@ internal static class PlayerSection
             html.Raw($"<data {AttributeOf(PlaybackJson.Write(run))}></data>\n");
         }
 
-        if (runs.Length < report.Runs.Count)
+        if (runs.Length < report.StoredRuns.Count)
         {
             html.Element(
                 "p",
-                $"This page plays {runs.Length} of {Figures.Some(report.Runs.Count, "run")}. "
+                $"This page plays {runs.Length} of {Figures.Some(report.StoredRuns.Count, "run")}. "
                     + "Each of the others has a report in its own folder.",
                 "caption"
             );

@@ -21,7 +21,7 @@ internal static class ReproduceSection
             .Table(
                 "",
                 ["run", "design", "seed", "events", "fingerprint", "load fingerprint"],
-                report.Runs.Select(run =>
+                report.StoredRuns.Select(run =>
                     (IReadOnlyList<HtmlCell>)
                         [
                             new HtmlCell(run.Id, "mono"),

@@ -33,7 +33,7 @@ internal static class VerdictSection
             string sentence in StoppedRuns
                 .Of(report)
                 .Select(one => "Stopped early: " + one)
-                .Concat(VerdictLimits.Of(report))
+                .Concat(PassingDesigns.Describe(report) is { } passing ? [passing] : [])
         )
         {
             html.Element("p", sentence);
@@ -136,13 +136,13 @@ internal static class VerdictSection
 
     private static string Headline(Report report)
     {
-        string meaning = Verdicts.DescribeExitCode(report.Exit, report.Runs);
+        string meaning = Verdicts.DescribeExitCode(report.Exit, report.JudgedRuns);
         return char.ToUpperInvariant(meaning[0]) + meaning[1..];
     }
 
     private static string SummaryParagraph(Report report)
     {
-        List<ExpectationOutcome> checks = [.. report.Runs.SelectMany(run => run.Expectations)];
+        List<ExpectationOutcome> checks = [.. report.JudgedRuns.SelectMany(run => run.Expectations)];
         string world = report.Runs.All(run => run.IsRepeatable) ? " of simulated time" : "";
         string length = Figures.Rough(report.Runs.Max(run => run.Duration)) + world;
         string seeds =

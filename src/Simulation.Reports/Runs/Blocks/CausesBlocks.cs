@@ -35,7 +35,7 @@ internal static class CausesBlocks
             ]
         )
         {
-            Subtitle = report.Seeds.Count > 1 ? "for one seed" : "",
+            Subtitle = report.Seeds.Count > 1 ? $"seed {report.Seed}" : "",
         };
     }
 

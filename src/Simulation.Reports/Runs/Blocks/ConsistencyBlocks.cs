@@ -33,7 +33,7 @@ internal static class ConsistencyBlocks
 
     /// <summary>Returns the number of keys that differ from their source database.</summary>
     public static Cell DivergentKeys(ClientView view) =>
-        view.DivergentKeys is { } count ? Cell.BadIf(count > 0, view.Design.PerRun(count)) : Figures.Nothing;
+        view.DivergentKeys is { } count ? Cell.BadIf(count > 0, Figures.Count(count)) : Figures.Nothing;
 
     private static BlockGroup? Observed(List<ClientView> views)
     {

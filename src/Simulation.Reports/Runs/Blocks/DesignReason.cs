@@ -27,9 +27,7 @@ internal sealed record DesignReason(IReadOnlyList<Design> Designs, string[] Sent
         [
             .. from design in report.Designs
             let failure = Array.Find(failures, one => one.Design == design.Title)
-            let all = failure is null || design.Runs.Count == 1
-                ? explanations.Of(design)
-                : ExplanationsOf(failure.Run)
+            let all = explanations.Of(design)
             let ofFailure = failure is null ? null : OfFailure(failure, all)
             // An unrelated outage would read as the cause of a failure, but wrong data matters in any case.
             let main = ofFailure
@@ -52,17 +50,10 @@ internal sealed record DesignReason(IReadOnlyList<Design> Designs, string[] Sent
         [
             .. Finding
                 .Of(report)
-                .Where(one => one.Expectation.Judgement == Judgement.Failed)
+                .Where(one => one.Expectation.Judgement == Judgement.Failed && one.Run.Seed == report.Seed)
                 .OrderBy(one => one.Expectation.IsWarning)
                 .DistinctBy(one => one.Design, StringComparer.Ordinal),
         ];
-
-    /// <summary>Explains one run alone, because another seed may not have its failure.</summary>
-    private static Explanation[] ExplanationsOf(RunResult run)
-    {
-        Report alone = new([run]);
-        return new Explanations(alone).Of(alone.Designs[0]);
-    }
 
     private static Explanation? OfFailure(Finding failure, Explanation[] explanations)
     {

@@ -13,12 +13,10 @@ internal static class FaultBlocks
     /// <summary>Returns the table of faults. Designs in which a fault had the same effect share a row.</summary>
     public static Section Of(Report report)
     {
-        ulong seed = report.Seeds[0];
         IGrouping<Row, string>[] rows =
         [
             .. from run in report.Runs
             from fault in run.Faults
-            where run.Seed == seed || fault.TouchedNothing || fault.Status != FaultStatus.Applied
             orderby fault.Start
             group Design.TitleOf(run) by new Row(
                 fault.Id,
@@ -52,13 +50,7 @@ internal static class FaultBlocks
                     },
                 ]),
             ]
-        )
-        {
-            Subtitle =
-                report.Seeds.Count > 1
-                    ? $"effects for seed {seed}, and faults without effect for any seed"
-                    : "",
-        };
+        );
     }
 
     private static Cell EffectOf(FaultOutcome fault) =>

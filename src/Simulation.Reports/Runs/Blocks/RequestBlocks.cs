@@ -28,7 +28,7 @@ internal static class RequestBlocks
                     ]
                 )
                 {
-                    Subtitle = FailuresView.CaptionOf(report),
+                    Subtitle = FailuresView.Caption,
                 },
             ]
         )
@@ -113,7 +113,7 @@ internal static class RequestBlocks
             {
                 In = views.Exists(view => view.IsKept) ? Formats.Files : Formats.None,
             },
-            Number("aborted", view => view.Aborted > 0, view => view.Design.PerRun(view.Aborted)),
+            Number("aborted", view => view.Aborted > 0, view => Figures.Count(view.Aborted)),
             Words("observed", view => view.IsJudged, view => view.ObservedWithReads),
             Words("anomalies", view => view.Anomalies.Count > 0, view => view.AnomaliesInShort),
         ];

@@ -260,15 +260,19 @@ internal static class RequestSentences
                         + "('roam: 100%' spreads it)"
                 )
                 : null,
-            load is null ? null : Prose.Sentence(load),
+            load is null ? null
+            : cause.Overload!.IsRetryStorm
+            && mechanisms.FirstOrDefault(one => one.Name == "mesh-retry") is { } retries
+                ? Prose.Sentence($"{load}; the retries are those of the mesh at {retries.Component}")
+            : Prose.Sentence(load),
+            chain?.Restarts is { } restarts ? Prose.Sentence(restarts) : null,
+            cause.HealthCheck is { } check ? $"{check}." : null,
             chain?.Inaction is { IsBlocked: true } inaction && !IsOutlasted(inaction, mechanisms, effect)
                 ? $"{inaction.Action} {CausesView.When(inaction.First, inaction.Last)}, because {inaction.Reason}."
                 : null,
-            chain?.Restarts is { } restarts ? Prose.Sentence(restarts) : null,
             cause is { QueueOwner: not null, Slowdown: { } slowdown } ? Prose.Sentence(slowdown) : null,
             // A queue outlasts what started it.
             MechanismView.Explain(mechanisms, cause.QueueOwner is null ? effect : null),
-            cause.HealthCheck is { } check ? $"{check}." : null,
         ];
         return sentences.OfType<string>().Take(1);
     }

@@ -58,7 +58,7 @@ internal static class ReshardingBlocks
         )
         {
             Id = "resharding",
-            Subtitle = report.Seeds.Count > 1 ? "worst seed" : "",
+            Subtitle = report.Seeds.Count > 1 ? $"seed {report.Seed}" : "",
         };
     }
 

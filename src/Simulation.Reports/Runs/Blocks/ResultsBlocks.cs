@@ -30,10 +30,10 @@ internal static class ResultsBlocks
                 Subtitle = view.Caption,
             };
 
-    /// <summary>Returns the listed events of the first seed, such as scaling decisions.</summary>
+    /// <summary>Returns the listed events of the shown seed, such as scaling decisions.</summary>
     public static Section Events(Report report) =>
         new("Events", [BulletList.Of(EventLines.Of(report)) with { TerminalItemsMax = TerminalEventsMax }])
         {
-            Subtitle = report.Seeds.Count > 1 ? $"seed {report.Seeds[0]}" : "",
+            Subtitle = report.Seeds.Count > 1 ? $"seed {report.Seed}" : "",
         };
 }

@@ -46,19 +46,7 @@ internal static class ScriptBlocks
         );
 
     public static Section ErrorSection(Report report) =>
-        new("Script errors", [BulletList.Of(Errors(report))]);
-
-    /// <summary>Returns a sentence for each design in which arrivals ended with an error, the worst first.</summary>
-    public static IEnumerable<string> Errors(Report report) =>
-        from design in report.Designs
-        let scripts = design.Runs.Select(run => run.Script).OfType<ScriptOutcome>().ToArray()
-        let errors = scripts.Sum(one => one.Errors)
-        where errors > 0
-        orderby errors descending
-        select (report.Designs.Count > 1 ? design.Title + ": " : "")
-            + $"{Figures.Count(errors)} of {Figures.Some(scripts.Sum(one => one.Arrivals), "arrival")} ended with an "
-            + (scripts.Length > 1 ? "error, such as " : "error, most often ")
-            + $"{scripts.MaxBy(one => one.Errors)!.CommonestError}.";
+        new("Script errors", [BulletList.Of(ScriptErrors.Of(report))]);
 
     /// <summary>Returns one explained failure of each check in each design, the unexpected ones first.</summary>
     private static IEnumerable<Finding> FailuresOf(Report report) =>

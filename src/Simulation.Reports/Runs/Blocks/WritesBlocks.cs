@@ -5,7 +5,7 @@ using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Runs.Blocks;
 
-/// <summary>Describes the fate of the clients' writes in each component. Counts are means per run.</summary>
+/// <summary>Describes the fate of the clients' writes in each component.</summary>
 internal static class WritesBlocks
 {
     private const string Missed = "missed";
@@ -34,11 +34,7 @@ internal static class WritesBlocks
             return null;
         }
 
-        Block[] notes =
-        [
-            .. designs.SelectMany(Anomalies).SelectMany(note => BlocksOf(report, note)),
-            .. UnknownReasons(report).Select(reason => new Paragraph(reason)),
-        ];
+        Block[] notes = [.. designs.SelectMany(Anomalies).SelectMany(note => BlocksOf(report, note))];
         return new Section(
             "Writes",
             [
@@ -56,9 +52,7 @@ internal static class WritesBlocks
             ]
         )
         {
-            Subtitle =
-                "client requests whose writes each component acknowledged or processed"
-                + (designs.Any(design => design.Runs.Count > 1) ? ", per run" : ""),
+            Subtitle = "client requests whose writes each component acknowledged or processed",
         };
     }
 
@@ -84,14 +78,6 @@ internal static class WritesBlocks
             Mechanisms = MechanismView.Of(first.Run, same.Key.Component, same.Key.Kind),
         };
 
-    /// <summary>Returns why some counts are lower bounds.</summary>
-    public static IEnumerable<string> UnknownReasons(Report report) =>
-        report
-            .Runs.SelectMany(run => run.Writes)
-            .Select(row => row.UnknownBecause)
-            .OfType<string>()
-            .Distinct(StringComparer.Ordinal);
-
     private static Block[] BlocksOf(Report report, WritesNote note)
     {
         Formats formats = note.IsRepeated ? Formats.Files : Formats.All;
@@ -100,10 +86,7 @@ internal static class WritesBlocks
             : null;
         return
         [
-            new Paragraph(PrefixOf(report, note.Design, note.Run) + note.Explanation.Because)
-            {
-                In = formats,
-            },
+            new Paragraph(PrefixOf(report, note.Design) + note.Explanation.Because) { In = formats },
             BulletList.Of(note.Mechanisms.Select(MechanismView.Describe)),
             new CodeLine("replay", replay) { In = formats },
         ];
@@ -128,7 +111,7 @@ internal static class WritesBlocks
         return new ReportTable([
             Column.Names("component", components, seeds => seeds.Key),
             Column.Numbers("acknowledged", components, seeds =>
-                design.PerRun(seeds.Sum(row => (long)row.Acknowledged))
+                Figures.Count(seeds.Sum(row => (long)row.Acknowledged))
             ),
             .. from column in LossCounts(report).Concat(Counts.Select(one => (one.Heading, one.Count)))
             where
@@ -136,17 +119,12 @@ internal static class WritesBlocks
                     .Runs.SelectMany(run => run.Writes)
                     .Any(row => column.Count(row) >= (column.Heading == Missed ? 1 : 0))
             select Column.Numbers(column.Heading, components, seeds =>
-                CellOf(design, [.. seeds], column.Heading, column.Count)
+                CellOf([.. seeds], column.Heading, column.Count)
             ),
         ]);
     }
 
-    private static Cell CellOf(
-        Design design,
-        WritesOutcome[] seeds,
-        string heading,
-        Func<WritesOutcome, int?> count
-    )
+    private static Cell CellOf(WritesOutcome[] seeds, string heading, Func<WritesOutcome, int?> count)
     {
         if (Array.TrueForAll(seeds, row => count(row) is null))
         {
@@ -157,18 +135,11 @@ internal static class WritesBlocks
         bool isExact = Array.TrueForAll(seeds, row => row.UnknownBecause is null);
         return total == 0
             ? new Cell(isExact ? "0" : "?")
-            : Cell.BadIf(heading != Pending, design.PerRun(total) + (isExact ? "" : "+"));
+            : Cell.BadIf(heading != Pending, Figures.Count(total) + (isExact ? "" : "+"));
     }
 
-    private static string PrefixOf(Report report, Design design, RunResult run)
-    {
-        string[] parts =
-        [
-            .. report.Designs.Count > 1 ? [design.Title] : (string[])[],
-            .. design.Runs.Count > 1 ? [$"seed {run.Seed}"] : (string[])[],
-        ];
-        return parts.Length == 0 ? "" : $"[{string.Join(", ", parts)}] ";
-    }
+    private static string PrefixOf(Report report, Design design) =>
+        report.Designs.Count > 1 ? $"[{design.Title}] " : "";
 }
 
 /// <summary>The explanation of lost, duplicated or missing writes.</summary>

@@ -76,7 +76,7 @@ internal static class WrongDataExplanations
     /// <summary>Describes the design's largest loss of writes, if neither an audit nor a trace explains it.</summary>
     private static IEnumerable<Explanation> OfUntracedLosses(Design design)
     {
-        RunResult run = design.Runs.MaxBy(one => one.Workloads.Sum(workload => workload.LostWrites.Count))!;
+        RunResult run = design.Runs[0];
         return from workload in run.Workloads
             where run.Writes.Count == 0 && !WrongDataView.Covers(run, workload)
             orderby workload.LostWrites.Count descending

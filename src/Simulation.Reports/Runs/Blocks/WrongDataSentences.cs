@@ -123,7 +123,7 @@ internal static class WrongDataSentences
             "deposed-leader" => $"a replaced {RoleOf(view)} still answered them",
             "failover" => $"the new {RoleOf(view)} did not have the latest write",
             "write-lost" => "the latest write had been lost",
-            "old-entry" => $"a copy in front of {view.Outcome.Component} was out of date",
+            "old-entry" => $"a cached copy of data from {view.Outcome.Component} was out of date",
             "not-stored" => $"an acknowledged write had not reached {view.Outcome.Component}",
             _ => "a replica that had the latest write served an older version",
         };

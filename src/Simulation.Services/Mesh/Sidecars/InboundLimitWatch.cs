@@ -1,6 +1,8 @@
 using Simulation.Components;
+using Simulation.Components.Products;
 using Simulation.Components.Services.Balancing;
 using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Services.Mesh.Sidecars;
 
@@ -8,6 +10,13 @@ namespace Simulation.Services.Mesh.Sidecars;
 internal sealed class InboundLimitWatch : ProxyRuleWatch
 {
     private const string PartName = "inbound limits";
+
+    private static readonly GapCondition Gap = GapCondition.Reported(
+        "A replica had more open requests from all callers than the connection pool allows. Istio also "
+            + "applies that limit at the receiving sidecar, which refuses the excess.",
+        "Raise the limits of the connection pool",
+        GapClaims.GoodService
+    );
 
     private readonly ProcessRef _caller;
     private readonly int _incarnation;
@@ -65,14 +74,7 @@ internal sealed class InboundLimitWatch : ProxyRuleWatch
 
         if (open >= _limit)
         {
-            RunNotes
-                .Of(_caller.World)
-                .Assume(
-                    "istio-inbound-limit",
-                    "A replica had more open requests from all callers than the connection pool allows. Istio also "
-                        + "applies that limit at the receiving sidecar, which refuses the excess."
-                )
-                .Count++;
+            RunNotes.Of(_caller.World).Meet(_caller.Owner!.Component, Gap, _caller.World.Loop.Now, 1.Seconds);
         }
     }
 }

@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Components.Calls;
+using Simulation.Components.Products;
 using Simulation.Components.Services.Balancing;
 using Simulation.Components.Services.Policies;
 using Simulation.Kernel;
@@ -17,6 +18,16 @@ internal sealed class MeshTarget
     /// <summary>Istio's <c>host_selection_retry_max_attempts</c>.</summary>
     private const int ReselectionsMax = 5;
     private const int RetryBudgetReserve = 10;
+
+    private static readonly GapCondition LinkerdQueue = GapCondition.Reported(
+        "Calls failed at once while the breaker had ejected every replica. Linkerd first queues them for "
+            + "up to 3 s, so they take longer, and succeed if a replica returns in that time.",
+        "Keep one replica healthy",
+        GapClaims.Service
+    ) with
+    {
+        AffectsOnlyWork = true,
+    };
 
     private static readonly SimDuration PauseMax = 250.Milliseconds;
     private static readonly SimDuration IdleTimeout = 60.Minutes;
@@ -137,12 +148,7 @@ internal sealed class MeshTarget
         {
             RunNotes
                 .Of(_caller.World)
-                .Assume(
-                    "linkerd-queue",
-                    "Calls failed at once while the breaker had ejected every replica. Linkerd first queues them for "
-                        + "up to 3 s, so they take longer, and succeed if a replica returns in that time."
-                )
-                .Count++;
+                .Meet(_caller.Self.Owner!.Component, LinkerdQueue, _caller.World.Loop.Now, 1.Milliseconds);
         }
 
         return "every replica is left out";
@@ -154,6 +160,7 @@ internal sealed class MeshTarget
         {
             { Like: MeshProduct.Envoy, Outliers: { } outliers } => new SuccessRateWatch(
                 _caller.World,
+                _caller.Self.Owner!.Component,
                 balancer,
                 outliers.ForgetAfter
             ),

@@ -1,4 +1,5 @@
 using Simulation.Components;
+using Simulation.Components.Products;
 using Simulation.Components.Services.Balancing;
 using Simulation.Kernel;
 using Simulation.Kernel.Time;
@@ -8,12 +9,23 @@ namespace Simulation.Services.Mesh.Sidecars;
 /// <summary>Reports the replicas that Envoy would have ejected for their success rate.</summary>
 /// <remarks>Source: Envoy, the defaults of <c>success_rate_*</c> in <c>outlier_detection.proto</c>.</remarks>
 /// <param name="interval">The time between two evaluations.</param>
-internal sealed class SuccessRateWatch(World world, LoadBalancer balancer, SimDuration interval)
-    : ProxyRuleWatch
+internal sealed class SuccessRateWatch(
+    World world,
+    string caller,
+    LoadBalancer balancer,
+    SimDuration interval
+) : ProxyRuleWatch
 {
     private const int HostsMin = 5;
     private const int RequestsMin = 100;
     private const double DeviationsMax = 1.9;
+
+    private static readonly GapCondition Gap = GapCondition.Reported(
+        "A replica kept getting calls although it failed far more often than the others. By default, "
+            + "Envoy also ejects by success rate, within max_ejection_percent, so fewer calls may fail.",
+        "Lower the number of consecutive errors that eject a replica",
+        GapClaims.Outage
+    );
 
     private readonly (int Tries, int Failures)[] _counts = new (int, int)[balancer.Count];
     private SimTime _intervalEnd = world.Loop.Now + interval;
@@ -49,14 +61,7 @@ internal sealed class SuccessRateWatch(World world, LoadBalancer balancer, SimDu
         double deviation = Math.Sqrt(failureRates.Average(rate => (rate - mean) * (rate - mean)));
         if (deviation > 0 && failureRates.Max() > mean + (DeviationsMax * deviation))
         {
-            RunNotes
-                .Of(world)
-                .Assume(
-                    "envoy-success-rate",
-                    "A replica kept getting calls although it failed far more often than the others. By default, "
-                        + "Envoy also ejects by success rate, within max_ejection_percent, so fewer calls may fail."
-                )
-                .Count++;
+            RunNotes.Of(world).Meet(caller, Gap, world.Loop.Now);
         }
     }
 }

@@ -73,7 +73,16 @@ internal sealed record LawDesign(IReadOnlyList<string> Components, string Load)
     /// <summary>Returns the first cell, or null if the text is invalid or needs a worker process.</summary>
     public static ScenarioCell? TryLoad(string text) =>
         ScenarioLoader
-            .Load("law.yaml", text, new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null })
+            .Load(
+                "law.yaml",
+                text,
+                new LoadOptions
+                {
+                    Kinds = LabCatalog.Kinds,
+                    ReadFile = _ => null,
+                    IsDerived = true,
+                }
+            )
             .Cells
             is [{ Isolation: Isolation.None } cell, ..]
             ? cell

@@ -46,6 +46,7 @@ public sealed class ShadedWindowTests
             },
             run with
             {
+                Cell = [new("design", "other")],
                 Faults = [cut with { Direction = second }],
             },
         ]);

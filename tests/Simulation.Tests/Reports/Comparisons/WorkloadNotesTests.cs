@@ -1,12 +1,12 @@
 using Simulation.Reports.Designs;
+using Simulation.Reports.Setup;
 using Simulation.Testing;
 
 namespace Simulation.Tests.Reports.Comparisons;
 
 public sealed class WorkloadNotesTests
 {
-    private const string Unlinked =
-        "The topology has no link between eu and us: messages use the default latency of 40 ms.";
+    private const string Unlinked = "assumed: 40 ms from eu to us";
 
     private const string NothingWritten =
         "No workload writes, so every read was empty: there was no value to cache, and none could be stale.";
@@ -44,7 +44,7 @@ public sealed class WorkloadNotesTests
             ),
         ]);
 
-        Assert.Equal(notes, WorkloadNotes.Of(report, "people"));
+        Assert.Equal(notes, report.Warnings.Select(one => one.Text).Concat(SystemNotes.Of(report)));
     }
 
     private static string Mix(string reads) => reads == "100%" ? "{read: 100%}" : "{read: 50%, write: 50%}";

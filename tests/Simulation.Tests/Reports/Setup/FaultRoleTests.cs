@@ -89,7 +89,7 @@ public sealed class FaultRoleTests
         );
         bool[] replaced =
         [
-            .. report.Runs.Select(run =>
+            .. report.StoredRuns.Select(run =>
                 run.LeaderTerms.Any(term =>
                     term.Start > SimTime.Zero + 3.Seconds && term.Start < SimTime.Zero + 5.Seconds
                 )
@@ -98,11 +98,9 @@ public sealed class FaultRoleTests
 
         Assert.Equal(
             replaced,
-            report.Runs.Select(run => run.Topology!.Faults[0].Roles!.Components[0].MinorityLeaders == 1)
+            report.StoredRuns.Select(run => run.Topology!.Faults[0].Roles!.Components[0].MinorityLeaders == 1)
         );
-        SetupScreen
-            .Of(report)
-            .Shows($"The leader is in the minority in {replaced.Count(one => one)} of 6 seeds.");
+        SetupScreen.Of(report).Shows($"The leader is in the {(replaced[0] ? "minority" : "majority")}.");
     }
 
     /// <summary>A key fails at level ALL exactly if the crashed node has one of its copies.</summary>

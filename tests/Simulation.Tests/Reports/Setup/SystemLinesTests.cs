@@ -102,7 +102,6 @@ public sealed class SystemLinesTests
         SetupScreen.Of($"duration: 1s\ncomponents: {{db: {component}}}\n{Users}").Shows(expected);
 
     [Theory]
-    [InlineData("db: {kind: database, workers: 8}", "workers")]
     [InlineData("db: {kind: kv-store, protocol: raft, replication: {factor: 1}}", "raft")]
     [InlineData("db: {product: mysql-orchestrator}", "repeatable-read")]
     [InlineData("db: {kind: cache, of: data}, data: {product: etcd}", "entries")]

@@ -53,7 +53,12 @@ internal static class HostScenarios
         ScenarioLoader.Load(
             FileName,
             text,
-            new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null }
+            new LoadOptions
+            {
+                IsDerived = true,
+                Kinds = LabCatalog.Kinds,
+                ReadFile = _ => null,
+            }
         );
 
     /// <summary>

@@ -281,7 +281,7 @@ public sealed class ExpectationParserTests
             return $"{call} < {limit}";
         });
 
-        Assert.Equal(42, sentences.Count());
+        Assert.Equal(43, sentences.Count());
         Assert.All(sentences, sentence => Vocabularies.Read(sentence));
     }
 }

@@ -52,12 +52,6 @@ public sealed class FaultStatusTests
     [InlineData(Raft, "at: 2s, for: 1s, inject: restart, drain: 2s", "still draining")]
     [InlineData(Raft, "at: 2s, for: 1s, inject: rolling-restart, drain: 2s", "before it restarted")]
     [InlineData("kind: service", "at: 2s, inject: disk-stall", "simulated disk")]
-    [InlineData("product: patroni", "at: 2s, inject: add-shard, component: db", "cannot move data")]
-    [InlineData(
-        "kind: database, replication: {protocol: crdt}",
-        "at: 2s, inject: add-shard, component: db",
-        "cannot move data"
-    )]
     [InlineData(Shards, "at: 2s, inject: remove-shard, component: db, shard: 2", "no shard 2")]
     [InlineData(
         Shards,

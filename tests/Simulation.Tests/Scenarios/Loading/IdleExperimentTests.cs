@@ -28,7 +28,6 @@ public sealed class IdleExperimentTests
             { Etcd, "at: 6s, inject: pause, roles: [lock-holder]", "the role 'lock-holder'" },
             { Cassandra, "at: 6s, inject: leader-kill", "no component has a leader" },
             { Cassandra, "upon: failover, inject: crash", "no component emits 'failover'" },
-            { Patroni, "at: 6s, inject: add-shard, component: db", "cannot move keys" },
             { Etcd, "at: 6s, inject: crash, shards: [dbb.0]", "not a shard" },
             { Etcd, "at: 6s, inject: membership-change, component: db, leaves: laeder", "not a node" },
             { "kind: database", "at: 6s, inject: move-replica, component: db", "already has a replica" },

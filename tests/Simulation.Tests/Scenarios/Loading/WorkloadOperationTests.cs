@@ -86,6 +86,11 @@ public sealed class WorkloadOperationTests
             components: {db: { {{store}} } }
             workload: [{name: w, target: db, think: 100ms, {{workload}} }]
             """,
-            new LoadOptions { Kinds = LabCatalog.Kinds, ReadFile = _ => null }
+            new LoadOptions
+            {
+                IsDerived = true,
+                Kinds = LabCatalog.Kinds,
+                ReadFile = _ => null,
+            }
         );
 }

@@ -51,53 +51,6 @@ public sealed class ComparedDifferenceTests
         );
     }
 
-    [Theory]
-    [InlineData("run --no-report")]
-    [InlineData("compare")]
-    public void A_comparison_of_products_does_not_mention_a_stronger_level(string command)
-    {
-        const string scenario = """
-            duration: 2s
-            params: {p: etcd}
-            matrix: {p: [cassandra, etcd]}
-            components: {db: {product: "${p}"}}
-            workload: [{name: users, target: db, rate: 50/s}]
-            """;
-
-        Assert.DoesNotContain(
-            "late replicas",
-            Screen(scenario, [.. command.Split(' '), "-"]),
-            StringComparison.Ordinal
-        );
-    }
-
-    [Theory]
-    [InlineData("run --no-report", "[ONE, ALL]", true)]
-    [InlineData("run --no-report", "[ONE, TWO]", false)]
-    [InlineData("run --no-report", "[ALL]", false)]
-    [InlineData("compare", "[ONE, ALL]", true)]
-    [InlineData("compare", "[ONE, TWO]", false)]
-    public void A_comparison_says_that_the_stronger_level_excludes_the_replay_delay(
-        string command,
-        string levels,
-        bool warns
-    )
-    {
-        string scenario = $$"""
-            duration: 2s
-            params: {w: ONE}
-            matrix: {w: {{levels}} }
-            components: {db: {product: cassandra, write_consistency_level: "${w}"} }
-            workload: [{name: users, target: db, rate: 50/s}]
-            """;
-
-        Assert.Equal(
-            warns,
-            Screen(scenario, [.. command.Split(' '), "-"])
-                .Contains("excludes the wait for late replicas", StringComparison.Ordinal)
-        );
-    }
-
     [SlowTheory]
     [InlineData("east", true)]
     [InlineData("west", false)]

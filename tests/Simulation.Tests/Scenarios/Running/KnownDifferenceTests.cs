@@ -298,7 +298,7 @@ public sealed class KnownDifferenceTests
     [InlineData("burst", "availability < 90%", Judgement.Unknown)]
     [InlineData("burst", "availability > 1%", Judgement.Held)]
     [InlineData("early burst", "availability < 90%", Judgement.Held)]
-    [InlineData("long burst", "availability < 90%", Judgement.Held)]
+    [InlineData("long burst", "availability < 90%", Judgement.Unknown)]
     [InlineData("transaction proxy", "availability < 100%", Judgement.Unknown)]
     [InlineData("transaction proxy", "lost_writes == 0", Judgement.Held)]
     [InlineData("dynamodb lag", "stale_reads > 0", Judgement.Held)]
@@ -310,11 +310,12 @@ public sealed class KnownDifferenceTests
     ) => Assert.Equal(expected, Run(Cases[name].ToYaml(claim)).Expectations[0].Judgement);
 
     [Fact]
-    public void An_assumed_lag_is_not_printed_by_a_healthy_run_that_checks_no_staleness()
+    public void An_assumed_lag_is_stated_and_is_no_warning()
     {
-        Case lag = Cases["dynamodb lag"];
+        RunResult run = Run(Cases["dynamodb lag"].ToYaml("availability >= 0%"));
 
-        Assert.DoesNotContain(WarningsOf(Run(lag.ToYaml("availability >= 0%"))), lag.IsIn);
+        Assert.Contains(run.Assumptions, one => one.Phrase == "a lag of 500 ms between regions");
+        Assert.Empty(run.Notes);
     }
 
     [Theory]

@@ -82,9 +82,10 @@ public sealed class KnownGapTests
 
     [Theory]
     [InlineData("sentinel", "{that", "{severity: warn, that", ExitCode.Held)]
-    [InlineData("each quorum", "> 1%", "< 1%", ExitCode.Failed)]
-    [InlineData("sentinel", NoLoss, "lost_writes > 0", ExitCode.Failed)]
-    public void A_warning_or_failure_keeps_its_exit_code_and_names_the_gap(
+    [InlineData("each quorum", "> 1%", "< 1%", ExitCode.Unknown)]
+    [InlineData("sentinel", NoLoss, "lost_writes > 0", ExitCode.Unknown)]
+    [InlineData("each quorum", "> 1%", "> 99.99%", ExitCode.Failed)]
+    public void A_failure_stays_only_if_the_real_product_cannot_avoid_it(
         string name,
         string old,
         string changed,

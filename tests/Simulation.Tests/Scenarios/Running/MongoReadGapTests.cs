@@ -56,7 +56,7 @@ public sealed class MongoReadGapTests
 
     [Theory]
     [InlineData(Isolation + ", w: 3", true, Judgement.Unknown)]
-    [InlineData(Isolation, true, Judgement.Held)]
+    [InlineData(Isolation, true, Judgement.Unknown)]
     [InlineData(Isolation + ", w: 1", false, Judgement.Held)]
     [InlineData("product: mongodb", false, Judgement.Held)]
     public void Secondaries_that_wait_for_a_commit_are_reported(

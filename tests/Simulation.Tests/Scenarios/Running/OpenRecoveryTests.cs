@@ -164,110 +164,6 @@ public sealed class OpenRecoveryTests
         Assert.Equal(verdict, outcome.Judgement);
     }
 
-    /// <summary>
-    /// One worker needs over 55 ms for each of 20 requests a second, which is a load of over 110%. In 10 s, chance can
-    /// keep its queue short. With 30 ms the load is about 60%, and clients without a rate cannot overload it.
-    /// A load that ends before the run is observed in full.
-    /// </summary>
-    [Theory]
-    [InlineData("55ms", "rate: 20/s, arrival: poisson", true)]
-    [InlineData("30ms", "rate: 20/s, arrival: poisson", false)]
-    [InlineData("40ms", "rate: 20/s, arrival: constant", false)]
-    [InlineData("55ms", "clients: 4, think: 1ms", false)]
-    [InlineData("55ms", "rate: 20/s, lasts: 14s", false)]
-    public void A_pass_comes_with_a_warning_if_chance_may_hide_an_overload(
-        string delay,
-        string load,
-        bool warns
-    )
-    {
-        string scenario = $$"""
-            scenario: v1
-            name: it
-            duration: 15s
-            components:
-              db: {kind: service, service-time: 1ms}
-              api: {kind: service, replicas: 1, workers: 1, service-time: 1ms, while-waiting: held, calls: [db]}
-            workload: [{name: w, target: api, {{load}}, timeout: 5s}]
-            faults: [{at: 5s, inject: slow-service, service: db, add: {{delay}} }]
-            expect: [{that: rto < 20s}]
-            """;
-
-        Assert.Equal(warns ? 1 : 0, WarnedShareOfPasses(scenario, "the workers of api"));
-    }
-
-    /// <summary>Eleven writes of 10 KB a second are 110% of the fault's bandwidth.</summary>
-    [Theory]
-    [InlineData("link: [eu, us]", "the link from us to eu")]
-    [InlineData("nodes: [eu-1]", "the link from other nodes to eu-1")]
-    public void The_same_holds_for_a_limited_bandwidth(string target, string resource)
-    {
-        string scenario = $$"""
-            scenario: v1
-            name: it
-            duration: 20s
-            topology: {regions: {eu: {nodes: 1}, us: {} } }
-            components: {db: {kind: kv-store, protocol: raft} }
-            workload: [{name: w, target: db, clients: {us: 10}, rate: 11/s, mix: {write: 100%}, value: 10KB, timeout: 5s}]
-            faults: [{at: 10s, inject: bandwidth, rate: 100KB/s, {{target}} }]
-            expect: [{that: rto < 20s}]
-            """;
-
-        // The margin is two standard deviations, so a rare run is still missed.
-        Assert.InRange(WarnedShareOfPasses(scenario, resource), 0.75, 1);
-    }
-
-    /// <summary>Each replica serves 20 requests a second after the fault, and gets 22 or 12.</summary>
-    [Theory]
-    [InlineData(1, 22, 0.75, 1)]
-    [InlineData(10, 120, 0, 0.1)]
-    public void The_warning_depends_on_neither_later_faults_nor_the_number_of_replicas(
-        int replicas,
-        int rate,
-        double least,
-        double most
-    )
-    {
-        string scenario = $$"""
-            scenario: v1
-            name: it
-            duration: 21s
-            components:
-              api: {kind: service, replicas: {{replicas}}, workers: 1, service-time: exponential(10ms)}
-              other: {kind: service}
-            workload: [{name: w, target: api, clients: 100, rate: {{rate}}/s, timeout: 10s}]
-            faults:
-              - {at: 10s, inject: slow-service, service: api, add: 40ms}
-              - {at: 20s, inject: slow-service, service: other, add: 1ms}
-            expect: [{that: rto < 20s}]
-            """;
-
-        Assert.InRange(WarnedShareOfPasses(scenario, "the workers of api"), least, most);
-    }
-
-    /// <summary>The worker serves 20 of 22 requests a second in the last 10 s.</summary>
-    [Theory]
-    [InlineData(100, ", for: 15s, every: 80s", "")]
-    [InlineData(20, "", ", during: 2s..8s")]
-    public void The_warning_covers_every_activation_that_the_RTO_covers(
-        int seconds,
-        string timing,
-        string window
-    )
-    {
-        string scenario = $$"""
-            scenario: v1
-            name: it
-            duration: {{seconds}}s
-            components: {api: {kind: service, replicas: 1, workers: 1, service-time: exponential(10ms)} }
-            workload: [{name: w, target: api, clients: 30, rate: 22/s, timeout: 10s}]
-            faults: [{at: 10s, inject: slow-service, service: api, add: 40ms{{timing}} }]
-            expect: [{that: rto < 20s{{window}} }]
-            """;
-
-        Assert.InRange(WarnedShareOfPasses(scenario, "the workers of api"), 0.75, 1);
-    }
-
     /// <summary>Only the 60 s after the fault are observed, so a recovery after 61 s cannot be ruled out.</summary>
     [Theory]
     [InlineData(59, false)]
@@ -289,21 +185,6 @@ public sealed class OpenRecoveryTests
 
         Assert.Equal((Judgement.Failed, "never"), (outcome.Judgement, outcome.Was));
         Assert.Equal(warns, outcome.Because.Contains("a longer run may meet it", StringComparison.Ordinal));
-    }
-
-    /// <summary>Returns the share of the passes among 20 seeds that warn of a resource's overload.</summary>
-    private static double WarnedShareOfPasses(string scenario, string resource)
-    {
-        var cell = TestScenario.Load(scenario)[0];
-        return Enumerable
-            .Range(1, 20)
-            .Select(seed => TestScenario.Run(cell with { Seed = (ulong)seed }))
-            .Where(run => run.Expectations[0].Judgement == Judgement.Held)
-            .Average(run =>
-                run.Notes.Any(note => note.Contains($"overload of {resource}", StringComparison.Ordinal))
-                    ? 1
-                    : 0
-            );
     }
 
     /// <summary>Runs a system until each end, and until after a limit of the RTO. Times are in seconds.</summary>

@@ -197,11 +197,9 @@ public sealed class EvidenceCaseTests
         );
 
     [Theory]
-    [InlineData("ignored-lag", "Ignored: 'shipping-delay' has no effect")]
     [InlineData("ninth-note", "Nothing awaited or caught the error")]
     [InlineData("every-request-fails", "failed requests 74")]
-    [InlineData("standby-slo", "availability 100.0%? ")]
-    [InlineData("standby-slo", "'?' marks a value in doubt")]
+    [InlineData("standby-slo", "UNKNOWN")]
     public void The_first_screen_names_what_the_verdict_leaves_out(string name, string expected) =>
         Assert.Contains(expected, Screen(BodyOf(name)), StringComparison.Ordinal);
 

@@ -46,6 +46,8 @@
  * @property {string} judgement One of held, failed and unknown.
  * @property {string} was The measured value, or empty.
  * @property {string} rounded The same value with few digits.
+ * @property {boolean} [needs_one_seed] Whether it only demands that something is seen.
+ * @property {boolean} [lacks_evidence] Whether the run had nothing that could have violated it.
  */
 
 /**

@@ -112,7 +112,7 @@ public sealed class ReplicaLimitTests
             "availability(workload=later) == 100% during 15s..20s"
         );
 
-        Assert.Equal(isReported, run.Assumptions.Any(one => one.Id == "wiped-replica"));
+        Assert.Equal(isReported, run.Gaps.Any());
     }
 
     /// <summary>The replacement must not number its writes like those that it has lost.</summary>

@@ -1,0 +1,114 @@
+using Simulation.Kernel.Time;
+using Simulation.Measurement.Facts;
+using Simulation.Results.Running;
+
+namespace Simulation.Measurement.Recovery;
+
+/// <summary>
+/// Finds the requests that succeeded only because their client outwaited an outage. Such a request took far longer
+/// than those before it and longer than those after it. In a system that is merely slower, its neighbours are slow too.
+/// </summary>
+/// <param name="table">The requests.</param>
+/// <param name="faults">The start of each fault, in order.</param>
+internal sealed class Stalls(RequestTable table, SimTime[] faults)
+{
+    /// <summary>The longest wait that is never an outage.</summary>
+    private static readonly SimDuration WaitMax = 2.Seconds;
+
+    private const int SampleSize = 100;
+    private const double FactorBefore = 4;
+
+    /// <summary>The requests after a stall wait for its backlog, so this factor is small.</summary>
+    private const double FactorAfter = 1.25;
+
+    /// <summary>The periods in which a stalled request was waiting, in order.</summary>
+    private List<(SimTime Start, SimTime End)> Periods => field ??= FindPeriods();
+
+    /// <summary>Returns whether a request was answered without waiting for the end of a stall.</summary>
+    public bool IsServed(TimedRequest request) =>
+        request.IsAnswered && (request.Latency <= WaitMax || !IsInStall(request.Invoked));
+
+    /// <summary>Returns when the last stall ended that began in a period, or the period's start if none did.</summary>
+    public SimTime LastEndOf(SimTime start, SimTime end) =>
+        Periods
+            .Where(one => start <= one.Start && one.Start < end)
+            .Select(one => one.End)
+            .LastOrDefault(start);
+
+    private bool IsInStall(SimTime sent) => Periods.Exists(one => one.Start <= sent && sent < one.End);
+
+    private List<(SimTime Start, SimTime End)> FindPeriods()
+    {
+        List<(SimTime Start, SimTime End)> periods = [];
+        PriorityQueue<SimDuration, SimTime> inFlight = new();
+        Queue<SimDuration> recent = [];
+        foreach (
+            TimedRequest request in table
+                .InvokedIn(SimTime.Zero, SimTime.MaxValue)
+                .Where(one => one.IsAnswered)
+        )
+        {
+            while (inFlight.TryPeek(out _, out SimTime ended) && ended <= request.Invoked)
+            {
+                recent.Enqueue(inFlight.Dequeue());
+                if (recent.Count > SampleSize)
+                {
+                    recent.Dequeue();
+                }
+            }
+
+            if (
+                request.Latency > WaitMax
+                && !(periods is [.., var last] && request.Ended <= last.End)
+                && recent.Count > 0
+                && IsSlowerThan(request, recent, FactorBefore)
+                && IsSlowerThan(request, LatenciesAfter(request), FactorAfter)
+            )
+            {
+                if (periods is [.., var open] && request.Invoked <= open.End)
+                {
+                    periods[^1] = (open.Start, request.Ended);
+                }
+                else
+                {
+                    periods.Add((request.Invoked, request.Ended));
+                }
+            }
+
+            // One stall must not hide the next.
+            if (!(periods is [.., var latest] && request.Invoked < latest.End))
+            {
+                inFlight.Enqueue(request.Latency, request.Ended);
+            }
+        }
+
+        return periods;
+    }
+
+    private static bool IsSlowerThan(
+        TimedRequest request,
+        IEnumerable<SimDuration> latencies,
+        double factor
+    ) => latencies.All(latency => latency.Nanoseconds * factor < request.Latency.Nanoseconds);
+
+    /// <summary>
+    /// Returns the latencies of the next requests that ended before another fault began. If there are none, those that
+    /// were sent in the second half of the wait count.
+    /// </summary>
+    private SimDuration[] LatenciesAfter(TimedRequest slow)
+    {
+        SimDuration[] Sample(SimTime start, SimTime end, SimTime endedBy) =>
+            [
+                .. table
+                    .InvokedIn(start, end)
+                    .Take(SampleSize)
+                    .Where(one => one.IsAnswered && one.Ended <= endedBy)
+                    .Select(one => one.Latency),
+            ];
+
+        SimTime next = faults.FirstOrDefault(start => start > slow.Ended, SimTime.MaxValue);
+        return Sample(slow.Ended, next, next) is [_, ..] later
+            ? later
+            : Sample(slow.Invoked + (slow.Latency / 2), slow.Ended, SimTime.MaxValue);
+    }
+}
