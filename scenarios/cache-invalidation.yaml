@@ -70,8 +70,8 @@ expect:
     when: {by: lossy}
   - that: cache.invalidations-received / cache.invalidations < 99%
     when: {by: lossy}
-  - that: max(staleness) < 1s              # delivered once the partition heals; see also stale-set-race.yaml
-    during: 30s..35s
+  - that: max(staleness) < 1s              # delivered once the link resumes; see also stale-set-race.yaml
+    during: 30s..35s                       # between the two faults
     when: {by: reliable}
   - that: cache.invalidations-repeated > 0
     when: {by: reliable}

@@ -67,9 +67,9 @@ expect:
   - that: availability(region=eu) >= 95%
     during: crash
     when: {decision-log: raft}
-  - that: max(db.in-doubt) > 8s            # the locks are held until the coordinator is back
+  - that: max(database.in-doubt) > 8s      # the locks are held until the coordinator is back
     when: {decision-log: disk}
-  - that: max(db.in-doubt) < 8s
+  - that: max(database.in-doubt) < 8s
     when: {decision-log: raft}
 
 reached: [transaction-in-doubt]

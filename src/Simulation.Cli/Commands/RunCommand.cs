@@ -171,14 +171,7 @@ internal sealed class RunCommand : Command
             OutputEstimate.Warn(_shell.Say, file, scenario, settings.Storage);
         }
 
-        bool isFull =
-            settings.ResultsRoot is not null
-            && !scenarios.SelectMany(one => one.Runs).All(settings.Storage.IsLean);
-        (runner.Progress as BatchDisplay)?.Advice =
-            scenarios.Exists(one => one.FurtherRuns.Count > 0)
-                ? $"With --seeds 1, it runs one seed instead of {SeedSeries.DefaultCount}."
-            : isFull ? "So is --store lean, which writes less."
-            : "Ctrl+C or --time-limit reports the finished runs.";
+        (runner.Progress as BatchDisplay)?.Advice = AdviceOnLongWait(scenarios, settings);
 
         // Read these first, because the new results may update them.
         List<StoredResult?> stored = sources.ConvertAll(source =>
@@ -221,6 +214,17 @@ internal sealed class RunCommand : Command
             ReportErrors(completed, files);
             return exit;
         }
+    }
+
+    private static string AdviceOnLongWait(List<LoadedScenario> scenarios, RunSettings settings)
+    {
+        bool isFull =
+            settings.ResultsRoot is not null
+            && !scenarios.SelectMany(one => one.Runs).All(settings.Storage.IsLean);
+        return scenarios.Exists(one => one.FurtherRuns.Count > 0)
+                ? $"With --seeds 1, it runs one seed instead of {SeedSeries.DefaultCount}."
+            : isFull ? "So is --store lean, which writes less."
+            : "Ctrl+C or --time-limit reports the finished runs.";
     }
 
     private RunSettings ReadSettings(ParseResult parsed) =>

@@ -69,7 +69,8 @@ internal static class CauseMechanisms
                     + $"from {CausesView.Time(earliest.Time)}"
                 : null;
         return EventsOf(run, component, "out-of-memory", first, last) is [var kill, ..] kills
-            ? $"{component} ran out of memory, which killed a replica {(kills.Length == 1 ? "at" : $"{kills.Length} times from")} {CausesView.Time(kill.Time)}"
+            ? $"{component} ran out of memory, which killed a replica "
+                + $"{(kills.Length == 1 ? "at" : $"{kills.Length} times from")} {CausesView.Time(kill.Time)}"
             : Of("liveness") ?? Of("startup");
     }
 

@@ -13,7 +13,8 @@ internal static class SummaryMarkdown
     public static string Write(Report report, IReadOnlyList<(string File, string Title)> charts) =>
         $"# {MarkdownText.Of(report.Title)}\n\n"
         + $"{MarkdownText.CodeSpan(report.Scenario)} - exit {(int)report.Exit}: "
-        + $"{Verdicts.DescribeExitCode(report.Exit, report.JudgedRuns)} {Figures.Some(report.JudgedRuns.Count, "run")}, "
+        + $"{Verdicts.DescribeExitCode(report.Exit, report.JudgedRuns)} "
+        + $"{Figures.Some(report.JudgedRuns.Count, "run")}, "
         + $"seeds {string.Join(' ', report.Seeds)}.\n\n"
         + (PassingDesigns.Describe(report) is { } passing ? MarkdownText.Of(passing) + "\n\n" : "")
         + MarkdownRenderer.Render(

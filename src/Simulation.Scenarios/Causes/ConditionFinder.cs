@@ -19,6 +19,8 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
     /// </summary>
     private static readonly SimDuration StepDownDelayMax = 5.Seconds;
 
+    private readonly CallerNames _callers = new(groups);
+
     /// <summary>The findings for calls since <see cref="_cachedSince"/>, which do not depend on their times.</summary>
     private readonly Dictionary<(int Caller, int Target, int Group, int Partition), Finding> _findings = [];
     private SimTime _cachedSince;
@@ -272,22 +274,6 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
                 + $"{NodeConnections.OrphansMax} timeouts,"
             : "";
 
-    /// <summary>Names a caller, with its region unless all replicas of its component are there.</summary>
-    private string SourceOf(ProcessRef caller)
-    {
-        (ProcessGroup group, string region) = (groups.Of(caller), caller.Node.Place.Region);
-        return group.Component.Length == 0 ? $"clients in {PlaceOf(caller)}"
-            : group.Members.TrueForAll(member => member.Node.Place.Region == region) ? group.Component
-            : $"{group.Component} in {region}";
-    }
-
-    private string ShortSourceOf(ProcessRef caller) =>
-        groups.Of(caller).Component is { Length: > 0 } component ? component : PlaceOf(caller);
-
-    /// <summary>Names the region of a caller, and the zone of a client that is in one.</summary>
-    private static string PlaceOf(ProcessRef caller) =>
-        caller.Node.IsClient ? caller.Node.Place.FullName() : caller.Node.Place.Region;
-
     /// <summary>Finds a partition that leaves the caller some replicas but not the leader.</summary>
     private Condition? FindLeaderCut(GroupCall call, ProcessRef leader, Leadership leadership)
     {
@@ -307,9 +293,9 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
         return reachable == 0
             ? null
             : new(
-                $"{word} unreachable from {ShortSourceOf(call.Caller)}"
+                $"{word} unreachable from {_callers.ShortNameOf(call.Caller)}"
                     + (reachable < near.Count ? $", {near.Count - reachable} down" : ""),
-                $"{SourceOf(call.Caller)} could reach {replicas} of {call.Place}, but not its {word},",
+                $"{_callers.NameOf(call.Caller)} could reach {replicas} of {call.Place}, but not its {word},",
                 new Overlap(cut, leadership),
                 cut
             )
@@ -351,8 +337,8 @@ internal sealed class ConditionFinder(ProcessGroups groups, RunHistory history, 
 
         bool isPartial = call.Replicas.Exists(member => !cut.Cuts(one, member));
         return new(
-            $"{(isPartial ? "replica " : "")}unreachable from {ShortSourceOf(one)}",
-            $"{SourceOf(one)} could not reach {(isPartial ? "some replicas of " : "")}{call.Place}",
+            $"{(isPartial ? "replica " : "")}unreachable from {_callers.ShortNameOf(one)}",
+            $"{_callers.NameOf(one)} could not reach {(isPartial ? "some replicas of " : "")}{call.Place}",
             cut,
             cut
         )

@@ -115,6 +115,52 @@ public sealed class ScenarioLoader
 
         map = _extensions.Bind(FaultIds.AddDefaults(map));
         _context = _context with { Kinds = _extensions.Kinds };
+        (IReadOnlyList<Parameter> parameters, string[] sets, Change[] changes) = ReadOverrides(map);
+        _changes = new(changes, _problems);
+        ScenarioSecrets.Register(map, parameters);
+        List<ScenarioCell> bound =
+        [
+            .. CellsOf(map, parameters)
+                .TakeWhile(_ => !_problems.IsPastLimit)
+                .Select(cell => BindDesign(map, parameters, cell))
+                .OfType<ScenarioCell>(),
+        ];
+        _problems.Design = null;
+
+        // A stored run is one cell of its scenario, and --set may leave cells out.
+        bool isStored = ResolvedScenario.IsStoredIn(file);
+        bool isWholeMatrix = !isStored && (map["matrix"] is null || sets.Length == 0);
+        bool isChanged = sets.Length + changes.Length > 0;
+        bool isPart = isChanged || map[ScriptReader.Key] is YamlMap;
+        Lazy<LoadResult> asWritten = new(() =>
+            Load(file, text, _options with { Sets = [], ParamsFile = null })
+        );
+        Problem[] unused =
+            _problems.HasErrors || isStored
+                ? []
+                :
+                [
+                    .. _unusedOptions.Judge(_options, isChanged ? asWritten : null, isWholeMatrix),
+                    .. isWholeMatrix
+                        ? _unusedComponents.Warnings.Concat(isPart ? [] : _unusedScripts.Problems)
+                        : [],
+                ];
+        ReportAcrossCells(unused, isWholeMatrix);
+        new UnusedParameterCheck(map, parameters, _problems).Check(
+            [.. _unusedScripts.UsedParameters, .. _designs is null ? [] : (string[])[Designs.Selector]],
+            areAllScriptsRead: sets.Length == 0 && !_problems.HasErrors
+        );
+        bool MayRunElsewhere(string function) => isPart && UnusedScriptCheck.MayRun(map, function);
+        bound = bound.ConvertAll(cell => _unusedScripts.WithUnreachableChecks(cell, MayRunElsewhere));
+        return CreateResult(
+            (map["name"] as YamlScalar)?.Text ?? "",
+            IgnoredInput.AddTo(bound, unused, isWholeMatrix)
+        );
+    }
+
+    /// <summary>Returns the parameters with their overrides, and the overrides of parameters and of other keys.</summary>
+    private (IReadOnlyList<Parameter> Parameters, string[] Sets, Change[] Changes) ReadOverrides(YamlMap map)
+    {
         Parameter[] declared =
         [
             .. Parameter.Declared(map, _problems),
@@ -130,33 +176,11 @@ public sealed class ScenarioLoader
             declared,
             _problems
         );
-        IReadOnlyList<Parameter> parameters = ParameterOverrides.Apply(declared, sets, _problems, map);
-        _changes = new(changes, _problems);
-        ScenarioSecrets.Register(map, parameters);
-        List<ScenarioCell> bound =
-        [
-            .. CellsOf(map, parameters)
-                .TakeWhile(_ => !_problems.IsPastLimit)
-                .Select(cell => BindDesign(map, parameters, cell))
-                .OfType<ScenarioCell>(),
-        ];
-        _problems.Design = null;
+        return (ParameterOverrides.Apply(declared, sets, _problems, map), sets, changes);
+    }
 
-        // A stored run is one cell of its scenario, and --set may leave cells out.
-        bool isStored = ResolvedScenario.IsStoredIn(file);
-        bool isWholeMatrix = !isStored && (map["matrix"] is null || sets.Length == 0);
-        bool isPart = sets.Length + changes.Length > 0 || map[ScriptReader.Key] is YamlMap;
-        Problem[] unused = _problems.HasErrors
-            ? []
-            :
-            [
-                .. isStored
-                    ? []
-                    : JudgeIdleKeys(file, text, isChanged: sets.Length + changes.Length > 0, isWholeMatrix),
-                .. isWholeMatrix
-                    ? _unusedComponents.Warnings.Concat(isPart ? [] : _unusedScripts.Problems)
-                    : [],
-            ];
+    private void ReportAcrossCells(Problem[] unused, bool isWholeMatrix)
+    {
         foreach (
             Problem problem in _problems
                 .PerCell.Resolve(isWholeMatrix)
@@ -166,52 +190,6 @@ public sealed class ScenarioLoader
         {
             _problems.Add(problem);
         }
-
-        ReportUnused(map, parameters, areAllScriptsRead: sets.Length == 0 && !_problems.HasErrors);
-        bool MayRunElsewhere(string function) => isPart && UnusedScriptCheck.MayRun(map, function);
-        bound = bound.ConvertAll(cell => _unusedScripts.WithUnreachableChecks(cell, MayRunElsewhere));
-        return CreateResult(
-            (map["name"] as YamlScalar)?.Text ?? "",
-            IgnoredInput.AddTo(bound, unused, isWholeMatrix)
-        );
-    }
-
-    /// <summary>
-    /// Refuses each key that no cell of the file as written uses. A key that an override has set or made idle is
-    /// dropped.
-    /// </summary>
-    private IEnumerable<Problem> JudgeIdleKeys(string file, string text, bool isChanged, bool isWholeMatrix)
-    {
-        Lazy<IReadOnlyList<Problem>> asWritten = new(() =>
-            Load(file, text, _options with { Sets = [], ParamsFile = null }).Problems
-        );
-        bool IsRefused(Problem idle) =>
-            !(
-                idle.Where.IsOutside
-                || _options.IsDerived
-                || _options.IsStored
-                || _unusedOptions.MayBeUsed(idle)
-            )
-            && (
-                !isChanged
-                || asWritten.Value.Any(one =>
-                    one is { IsUnusedOption: true, Severity: ProblemSeverity.Error }
-                    && one.Where == idle.Where
-                )
-            );
-
-        return from idle in _unusedOptions.Warnings
-            let isRefused = IsRefused(idle)
-            where isRefused || isWholeMatrix || idle.Where.IsOutside
-            select isRefused
-                ? idle with
-                {
-                    Severity = ProblemSeverity.Error,
-                }
-                : idle with
-                {
-                    IsAdvice = !idle.Where.IsOutside,
-                };
     }
 
     private LoadResult CreateResult(string name, List<ScenarioCell> bound)
@@ -238,7 +216,7 @@ public sealed class ScenarioLoader
     private IReadOnlyList<MatrixCell> CellsOf(YamlMap map, IReadOnlyList<Parameter> parameters)
     {
         IReadOnlyList<MatrixCell> cells = new MatrixExpander(parameters, _problems).Expand(
-            WithoutSeeds(map["matrix"]),
+            _options.Seed is null ? map["matrix"] : MatrixSeeds.Remove(map["matrix"]),
             _options.IsLargeMeant
         );
 
@@ -311,7 +289,7 @@ public sealed class ScenarioLoader
             DefaultTopology.NodesOf(written, _context)
         );
         YamlMap plain = programs.Bind(WithDefaults(new Totals(_problems).Check(expanded)));
-        ulong? seed = _options.Seed ?? SeedOf(cell);
+        ulong? seed = _options.Seed ?? MatrixSeeds.Of(cell, _problems);
         plain = _options.IsSwarm ? SwarmExpansion.WithBlock(plain) : plain;
         _matrixValues ??= CellSettings.ValuesByKey(map["matrix"]);
         var settings = CellSettings.Of(_matrixValues, resolved, cell);
@@ -336,11 +314,6 @@ public sealed class ScenarioLoader
 
         programs.CheckStartDate(plain);
         CheckValidCell(bound, plain, script);
-        if (!_options.IsDerived && !_options.IsStored)
-        {
-            UnlimitedHardware.CheckServiceTimes(bound, plain, _problems);
-        }
-
         Assumptions.Check(plain, bound, _context, (changed, context) => BindCell(changed, context));
         ScenarioSecrets.Register(script?.AddTo(written) ?? written, []);
         ScenarioVocabulary.Register(bound with { UserCode = _extensions.Gate }, map, resolved, _problems);
@@ -350,13 +323,13 @@ public sealed class ScenarioLoader
             Programs = programs.Programs,
             Stages = new(map, written, expanded) { Parameters = resolved },
         };
-        HashSet<YamlScalar> idleKeys = new(
-            _unusedOptions
-                .Add(bound, products.WarningBySetting)
-                .Concat(UnusedOptionCheck.IdleKeysIn(plain, bound)),
-            ReferenceEqualityComparer.Instance
+        return WithSources(
+            bound,
+            plain,
+            _unusedOptions.Add(bound, plain, products.WarningBySetting),
+            settings,
+            script
         );
-        return WithSources(bound, plain, idleKeys, settings, script);
     }
 
     /// <summary>Only a real run uses <c>real</c>, and only a script can use a parameter that no value names.</summary>
@@ -423,6 +396,11 @@ public sealed class ScenarioLoader
         new ReshardingCheck(cell, root, _problems).Check();
         new IdleExpectationCheck(cell, root, _problems).Check();
         _unusedComponents.Add(root, cell);
+        if (!_options.IsDerived && !_options.IsStored)
+        {
+            UnlimitedHardware.CheckServiceTimes(cell, root, _problems);
+        }
+
         if (script is not null)
         {
             ScriptedHistories.Check(cell, root, _problems);
@@ -456,61 +434,6 @@ public sealed class ScenarioLoader
         );
     }
 
-    private ulong? SeedOf(MatrixCell cell)
-    {
-        if (cell["seed"] is not { } seed)
-        {
-            return null;
-        }
-
-        if (ulong.TryParse(seed.Text, out ulong value))
-        {
-            return value;
-        }
-
-        _problems.Error(
-            ProblemCode.BadNumber,
-            seed.Span,
-            $"'{seed.Text}' is not a valid seed",
-            $"write an integer from 0 to {ulong.MaxValue}"
-        );
-        return null;
-    }
-
-    /// <summary>Removes the matrix's seeds if a seed was given on the command line.</summary>
-    private YamlNode? WithoutSeeds(YamlNode? matrix) =>
-        _options.Seed is not null && matrix is YamlMap map ? NullIfEmpty(map.Without("seed")) : matrix;
-
-    private static YamlMap? NullIfEmpty(YamlMap map) => map.Entries.Count == 0 ? null : map;
-
     private static CellValue ToCellValue(KeyValuePair<string, YamlScalar> pair) =>
         new(pair.Key, pair.Value.Text);
-
-    /// <summary>
-    /// Warns about parameters that no scenario text, script or matrix <c>include</c> entry refers to.
-    /// </summary>
-    private void ReportUnused(YamlMap map, IReadOnlyList<Parameter> parameters, bool areAllScriptsRead)
-    {
-        YamlMap[] parts =
-        [
-            map.Without("params").Without("matrix").Without(Designs.Key),
-            .. ((map[Designs.Key] as YamlMap)?.Entries ?? []).Select(one => one.Value).OfType<YamlMap>(),
-        ];
-        if (!areAllScriptsRead && parts.Any(part => part[ScriptReader.Key] is not null))
-        {
-            return;
-        }
-
-        var substitution = new ParameterSubstitution(parameters, new ProblemList());
-        Array.ForEach(parts, part => substitution.ApplyToMap(ScriptReader.WithoutCode(part)));
-        substitution.Use(_unusedScripts.UsedParameters);
-        YamlNode? included = (map["matrix"] as YamlMap)?["include"];
-        substitution.Use(
-            ((included as YamlList)?.Items ?? [])
-                .OfType<YamlMap>()
-                .SelectMany(entry => entry.Entries.Select(pair => pair.Key.Text))
-        );
-        substitution.Use(_designs is null ? [] : [Designs.Selector]);
-        substitution.ReportUnusedTo(_problems);
-    }
 }

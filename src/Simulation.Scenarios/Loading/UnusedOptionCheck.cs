@@ -15,20 +15,41 @@ internal sealed class UnusedOptionCheck
     /// <summary>The keys of each component or workload that has a parameter which may select a mode.</summary>
     private readonly HashSet<SourceSpan> _selectable = [];
 
-    /// <summary>The warnings about the keys that none of the added cells uses.</summary>
-    public IEnumerable<Problem> Warnings =>
-        _warningByKey.Values.OfType<Problem>().Select(warning => warning with { IsUnusedOption = true });
+    /// <summary>
+    /// Refuses each key that no cell of the file as written uses. A key that an override has set or made idle is
+    /// dropped, as is one that another value of a parameter might use.
+    /// </summary>
+    /// <param name="options">The load options.</param>
+    /// <param name="asWritten">The scenario without its overrides, or null if it has none.</param>
+    /// <param name="isWholeMatrix">Whether all cells were added.</param>
+    public IEnumerable<Problem> Judge(LoadOptions options, Lazy<LoadResult>? asWritten, bool isWholeMatrix)
+    {
+        bool IsRefused(SourceSpan key) =>
+            !(key.IsOutside || options.IsDerived || options.IsStored || _selectable.Contains(key))
+            && asWritten?.Value.Problems.Any(one =>
+                one is { IsUnusedOption: true, Severity: ProblemSeverity.Error } && one.Where == key
+            ) != false;
 
-    /// <summary>Returns whether another value of a parameter might use the key of a warning.</summary>
-    public bool MayBeUsed(Problem warning) => _selectable.Contains(warning.Where);
+        return from idle in _warningByKey.Values.OfType<Problem>()
+            let isRefused = IsRefused(idle.Where)
+            where isRefused || isWholeMatrix || idle.Where.IsOutside
+            select idle with
+            {
+                IsUnusedOption = true,
+                Severity = isRefused ? ProblemSeverity.Error : idle.Severity,
+                IsAdvice = isRefused ? idle.IsAdvice : !idle.Where.IsOutside,
+            };
+    }
 
     /// <summary>Records which keys a cell uses, and returns those that it does not.</summary>
     /// <param name="cell">The valid cell.</param>
+    /// <param name="expanded">Its scenario, with the keys of products and defaults.</param>
     /// <param name="warningBySetting">
     /// The warning for each of the products' settings, or null if it has an effect.
     /// </param>
     public HashSet<YamlScalar> Add(
         ScenarioCell cell,
+        YamlMap expanded,
         IReadOnlyDictionary<YamlScalar, Problem?> warningBySetting
     )
     {
@@ -74,17 +95,18 @@ internal sealed class UnusedOptionCheck
             _warningByKey[key] = warning is null ? null : _warningByKey.GetValueOrDefault(key, warning);
         }
 
-        return
-        [
-            .. keys.GroupBy(one => one.Key)
+        return new(
+            keys.GroupBy(one => one.Key)
                 .Where(uses => uses.All(one => one.Warning is not null))
-                .Select(uses => uses.Key),
-        ];
+                .Select(uses => uses.Key)
+                .Concat(IdleKeysIn(expanded, cell)),
+            ReferenceEqualityComparer.Instance
+        );
     }
 
     /// <summary>Returns the idle keys of an expanded scenario, which include those of products and defaults.</summary>
     /// <remarks>Components that merge one anchor share its keys, and each of them must leave a key idle.</remarks>
-    public static IEnumerable<YamlScalar> IdleKeysIn(YamlMap expanded, ScenarioCell cell) =>
+    private static IEnumerable<YamlScalar> IdleKeysIn(YamlMap expanded, ScenarioCell cell) =>
         cell
             .Components.SelectMany(one =>
                 OptionWalk.Written.Of(cell, one, (expanded["components"] as YamlMap)?[one.Name])

@@ -196,11 +196,7 @@ internal sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             Expectations = IsCut ? [] : ExpectationChecker.Check(cell, facts, models, workloads, slos),
             RequestedMetrics = IsCut ? [] : ExpectationChecker.MeasureRequested(cell, facts, workloads, slos),
             Recoveries = RecoveriesOf(new RecoveryMeasurer(facts, workloads)),
-            Warnings =
-            [
-                .. WarningsOf(facts),
-                .. RunWarning.All("cas-mismatches", CasMismatches.NotesOn(models)),
-            ],
+            Warnings = WarningsOf(facts, models),
             Assumptions = Assumptions.OutcomesOf(cell, facts.Assumptions),
             Writes = facts.Audit?.ToOutcomes() ?? [],
             Backlogs = BacklogMeasurer.Measure(cell, facts),
@@ -231,12 +227,13 @@ internal sealed class RunJudge(ScenarioCell cell, bool namesObserved = true)
             ? Takeovers.Of(happenings, facts.Recovery, facts.Faults.Min(fault => fault.Start))
             : [];
 
-    private RunWarning[] WarningsOf(RunFacts facts) =>
+    private RunWarning[] WarningsOf(RunFacts facts, IReadOnlyList<ModelOutcome> models) =>
         [
             .. RunWarning.All("write-target", WriteTargets()),
             .. facts.Warnings,
             .. RunWarning.All("resharding", ReshardingMeasurer.NotesOn(facts)),
             .. RunWarning.All("unfinished-work", IsCut ? [] : WorkPreconditions.NotesOn(cell, facts)),
+            .. RunWarning.All("cas-mismatches", CasMismatches.NotesOn(models)),
         ];
 
     /// <summary>

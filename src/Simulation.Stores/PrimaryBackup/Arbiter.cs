@@ -140,7 +140,8 @@ internal sealed class Arbiter
                 .Of(store.World)
                 .State(
                     "arbiter-nodes",
-                    $"the arbiter of {store.Name} has {(added.Length == 1 ? "an added node" : "two added nodes")} in {home.Region}",
+                    $"the arbiter of {store.Name} has "
+                        + $"{(added.Length == 1 ? "an added node" : "two added nodes")} in {home.Region}",
                     $"The arbiter of '{store.Name}' runs on {string.Join(" and ", own.Select(node => node.Name))} "
                         + $"and on {(added.Length == 1 ? "an added node" : "two added nodes")} in {home.Region}. "
                         + "To place it, set 'primary-backup.arbiter.runs-on'."

@@ -33,7 +33,7 @@ export const verdictOf = run => VERDICTS.find(({ text }) => run.findings.some(on
  * Returns whether a run has expectations, and they and all its other checks hold.
  * @type {(run: Playback) => boolean}
  */
-export const hasPassed = ({ expectations = [], findings }) =>
+const hasPassed = ({ expectations = [], findings }) =>
   expectations.length > 0 && expectations.every(one => one.judgement === "held") && findings.length === 0;
 
 /**

@@ -1,6 +1,5 @@
 // Defines the global object SimlabPlayer, through which pages use the player.
 
-import { hasPassed } from "./badges.js";
 import { create, createButton, readPlayback } from "./dom.js";
 import { formatQuantity, formatTime } from "./format.js";
 import { sum } from "./lists.js";
@@ -21,7 +20,6 @@ class StageElement extends HTMLElement {
 export const SimlabPlayer = {
   /** @type {(element: HTMLElement, cards: unknown[], options?: PlayerOptions) => Player} */
   mount: (element, cards, options) => new Player(element, cards, options),
-  hasPassed,
   still,
   sum,
   formatTime,
