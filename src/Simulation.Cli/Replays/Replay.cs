@@ -1,7 +1,6 @@
 using Simulation.Cli.Invocation;
 using Simulation.Cli.Output;
 using Simulation.Experiments.Lab;
-using Simulation.Experiments.Runs;
 using Simulation.Kernel.Time;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Running;

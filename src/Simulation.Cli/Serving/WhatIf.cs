@@ -1,7 +1,6 @@
 using Simulation.Cli.Learning;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
-using Simulation.Experiments.Runs;
 using Simulation.Kernel.Faults;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Playbacks;

@@ -32,7 +32,7 @@ internal sealed record GapCondition(
     /// <summary>The name of a condition that is no gap of the model and changes no verdict, or null.</summary>
     public string? Id { get; private init; }
 
-    /// <inheritdoc cref="ModelAssumption.Phrase"/>
+    /// <summary>The words in which a run states the condition, or null if it is a warning or a gap.</summary>
     public string? Phrase { get; private init; }
 
     /// <summary>Returns a true statement about the design, which the runs that meet it print as a warning.</summary>

@@ -1,5 +1,4 @@
 using Simulation.Components;
-using Simulation.Kernel.Faults;
 using Simulation.Stores;
 
 namespace Simulation.DataTier.Transactions;

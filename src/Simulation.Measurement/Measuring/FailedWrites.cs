@@ -1,4 +1,3 @@
-using Simulation.Histories;
 using Simulation.Kernel.Metrics;
 using Simulation.Measurement.Expressions;
 using Simulation.Measurement.Facts;

@@ -1,5 +1,4 @@
 using Simulation.Kernel.Time;
-using Simulation.Measurement.Facts;
 using Simulation.Results.Running;
 
 namespace Simulation.Measurement.Recovery;

@@ -1,7 +1,6 @@
 using Simulation.Histories;
 using Simulation.Kernel;
 using Simulation.Kernel.Quantities;
-using Simulation.Kernel.Topologies;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 

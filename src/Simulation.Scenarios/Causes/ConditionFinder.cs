@@ -1,5 +1,4 @@
 using Simulation.Components.Calls;
-using Simulation.Components.Placement;
 using Simulation.Components.Waits;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;

@@ -1,7 +1,6 @@
 using Simulation.Language.Matrix;
 using Simulation.Language.Problems;
 using Simulation.Language.Yaml;
-using Simulation.Results.Problems;
 
 namespace Simulation.Scenarios.Loader;
 

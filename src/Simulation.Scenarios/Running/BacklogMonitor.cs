@@ -1,8 +1,6 @@
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
-using Simulation.Measurement.Facts;
-using Simulation.Scenarios.Causes;
 
 namespace Simulation.Scenarios.Running;
 

@@ -2,8 +2,6 @@ using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Results.Problems;
-using Simulation.Results.Running;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Runs.Blocks;
 
