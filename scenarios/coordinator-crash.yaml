@@ -64,12 +64,11 @@ faults:
 expect:
   - that: history(ledgers) is snapshot-isolation
   - that: lost_writes == 0
-  - that: availability(region=eu) >= 95%
-    during: crash
-    when: {decision-log: raft}
-  - that: max(database.in-doubt) > 8s      # the locks are held until the coordinator is back
+  - that: availability(region=eu) < 99.5%  # transactions time out on locks until the coordinator is back
+    during: 14s..20s
     when: {decision-log: disk}
-  - that: max(database.in-doubt) < 8s
+  - that: availability(region=eu) >= 99.5% # the blocked transactions were resolved within seconds
+    during: 14s..20s
     when: {decision-log: raft}
 
 reached: [transaction-in-doubt]

@@ -1,6 +1,50 @@
 (() => {
 "use strict";
 const modules = {};
+modules["player/dom.js"] = (() => {
+// Creates and updates elements. Text is always inserted as text.
+
+function create(name, style, ...children) {
+  const element = document.createElement(name);
+  if (style) element.className = style;
+  element.append(...children);
+  return element;
+}
+
+function createButton(style, onClick, ...children) {
+  const button = create("button", style, ...children);
+  button.type = "button";
+  button.addEventListener("click", onClick);
+  return button;
+}
+
+function createSvg(markup) {
+  const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg");
+  svg.classList.add("stage");
+  svg.innerHTML = markup;
+  return svg;
+}
+
+function createDrawing(markup, width, height) {
+  const svg = createSvg(markup);
+  svg.setAttribute("viewBox", `0 0 ${width} ${height}`);
+  svg.setAttribute("aria-hidden", "true");
+  return svg;
+}
+
+function setText(element, text) {
+  if (element.textContent !== text) element.textContent = text;
+}
+
+function readPlayback(element) {
+  try {
+    return JSON.parse(element.getAttribute("data-playback") ?? "");
+  } catch {
+    return null;
+  }
+}
+return { create, createButton, createSvg, createDrawing, setText, readPlayback };
+})();
 modules["player/format.js"] = (() => {
 // Formats quantities as the report's tables do. A test compares it with HeadlineRow.Format.
 
@@ -640,51 +684,7 @@ function badgesAt(model, time, neighbours) {
   const isWrong = [verdictOf(model.run), ...badges].some(one => one?.tone === "bad");
   return badges.map(badge => (isWrong && badge === ALL_SERVED ? { ...badge, tone: "quiet" } : badge));
 }
-return { verdictOf, hasPassed, passOf, badgesAt };
-})();
-modules["player/dom.js"] = (() => {
-// Creates and updates elements. Text is always inserted as text.
-
-function create(name, style, ...children) {
-  const element = document.createElement(name);
-  if (style) element.className = style;
-  element.append(...children);
-  return element;
-}
-
-function createButton(style, onClick, ...children) {
-  const button = create("button", style, ...children);
-  button.type = "button";
-  button.addEventListener("click", onClick);
-  return button;
-}
-
-function createSvg(markup) {
-  const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg");
-  svg.classList.add("stage");
-  svg.innerHTML = markup;
-  return svg;
-}
-
-function createDrawing(markup, width, height) {
-  const svg = createSvg(markup);
-  svg.setAttribute("viewBox", `0 0 ${width} ${height}`);
-  svg.setAttribute("aria-hidden", "true");
-  return svg;
-}
-
-function setText(element, text) {
-  if (element.textContent !== text) element.textContent = text;
-}
-
-function readPlayback(element) {
-  try {
-    return JSON.parse(element.getAttribute("data-playback") ?? "");
-  } catch {
-    return null;
-  }
-}
-return { create, createButton, createSvg, createDrawing, setText, readPlayback };
+return { verdictOf, passOf, badgesAt };
 })();
 modules["player/svg.js"] = (() => {
 // Builds SVG text. Every value is escaped here, so no other file writes markup.
@@ -3520,7 +3520,6 @@ return { offerFaults };
 modules["player/index.js"] = (() => {
 // Defines the global object SimlabPlayer, through which pages use the player.
 
-const { hasPassed } = modules["player/badges.js"];
 const { create, createButton, readPlayback } = modules["player/dom.js"];
 const { formatQuantity, formatTime } = modules["player/format.js"];
 const { sum } = modules["player/lists.js"];
@@ -3538,7 +3537,6 @@ class StageElement extends HTMLElement {
 
 const SimlabPlayer = {
   mount: (element, cards, options) => new Player(element, cards, options),
-  hasPassed,
   still,
   sum,
   formatTime,

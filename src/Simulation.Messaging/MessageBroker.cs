@@ -208,7 +208,7 @@ internal sealed class MessageBrokerDefinition : ModelDefinition<MessageBrokerOpt
         Node[] nodes = deployment.World.Topology.ServersIn(options.RunsOn);
         foreach (Node node in nodes)
         {
-            options.Disk.ApplyTo(node.Device);
+            options.Disk.ApplyTo(node.Device, deployment.Name);
         }
 
         return options.Mode == BrokerMode.Log

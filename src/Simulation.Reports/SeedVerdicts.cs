@@ -60,9 +60,7 @@ internal static class SeedVerdicts
         [
             .. seeds
                 .SelectMany(run => run.Expectations)
-                .Where(one =>
-                    one is { Claim.NeedsOneSeed: true, Judgement: Judgement.Held, LacksEvidence: false }
-                ),
+                .Where(one => one is { Claim.NeedsOneSeed: true, Judgement: Judgement.Held }),
         ];
         RunResult WithSeen(RunResult run) =>
             run with

@@ -44,7 +44,7 @@ public static class Verdicts
                 .. EvidenceRule.Obstacles(run),
                 .. from model in run.Models
                 where model is { IsWarning: false, Judgement: Judgement.Unknown } || run.FailsCheck(model)
-                select model.ToExpectation() into check
+                select model.Check into check
                 where !run.Expectations.Any(expectation => Covers(expectation, check))
                 select check,
             ];

@@ -43,7 +43,12 @@ internal static class StoreFacts
         // A product's name says more than that of the protocol that models it.
         if (product is null)
         {
-            yield return SetupFact.Text(FactTopic.Replication, protocolKey, plan.Protocol.Name) with
+            yield return SetupFact.Text(
+                FactTopic.Replication,
+                protocolKey,
+                plan.Protocol.Name,
+                after: plan.Protocol.Gloss
+            ) with
             {
                 SetBy = ["consistency", "replication.consistency", "replication.mode", "conflict", "primary"],
             };

@@ -30,6 +30,9 @@ internal sealed record StoreProtocol(
     IReadOnlyList<string> Happenings
 )
 {
+    /// <inheritdoc cref="ProtocolDefinition{TSettings}.Gloss"/>
+    public string Gloss { get; init; } = "";
+
     /// <summary>All protocols, in display order. The first one that provides a level is its default.</summary>
     public static IReadOnlyList<StoreProtocol> All { get; } =
     [
@@ -185,6 +188,7 @@ internal sealed record StoreProtocol(
             protocol.Events
         )
         {
+            Gloss = protocol.Gloss,
             Sections = protocol.Sections,
             ReplaysLeaderLog = protocol is RaftLogProtocol<TSettings> or PrimaryBackupProtocol,
             Consistency = protocol.Consistency,

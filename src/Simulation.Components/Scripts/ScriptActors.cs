@@ -89,7 +89,7 @@ internal sealed class ActorDefinition : ModelDefinition<ActorOptions>
         deployment.World.Install(ActorGroup.PartPrefix + deployment.Name, group);
         foreach ((int index, Node node) in nodes.Index())
         {
-            options.Disk.ApplyTo(node.Device);
+            options.Disk.ApplyTo(node.Device, deployment.Name);
             Queue<DiskWrite> unsynced = [];
             group.Replicas.Add(
                 deployment.World.Deploy(node, $"{deployment.Name}@{node.Name}", () =>

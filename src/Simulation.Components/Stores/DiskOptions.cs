@@ -38,36 +38,23 @@ internal sealed record DiskOptions
     private Distribution? WrittenFsync { get; init; }
 
     /// <summary>Applies the written options to a node's disk, which all components on the node share.</summary>
-    internal void ApplyTo(DiskDevice device)
+    internal void ApplyTo(DiskDevice device, string component)
     {
         if (WrittenFsync is { } fsync)
         {
-            string? before = device.HasOwnSyncLatency ? Describe(device.SyncLatency) : null;
-            WarnIfReplaced(device, "fsync", before, Describe(fsync));
-            (device.SyncLatency, device.HasOwnSyncLatency) = (fsync, true);
+            SharedDisks.Record(
+                device,
+                component,
+                "fsync",
+                fsync.Describe(one => new SimDuration(one).ToString())
+            );
+            device.SyncLatency = fsync;
         }
 
         if (Rate is { } rate)
         {
-            WarnIfReplaced(device, "rate", device.WriteRate?.ToString(), rate.ToString());
+            SharedDisks.Record(device, component, "rate", rate.ToString());
             device.WriteRate = rate;
-        }
-    }
-
-    private static string Describe(Distribution latency) =>
-        latency.Describe(one => new SimDuration(one).ToString());
-
-    private static void WarnIfReplaced(DiskDevice device, string key, string? before, string after)
-    {
-        if (before is not null && before != after)
-        {
-            RunNotes
-                .Of(device.World)
-                .Add(
-                    "shared-disk",
-                    $"components that share a node set 'disk.{key}' to both {before} and {after}, and its one disk "
-                        + $"uses {after}: write one value, or separate them with 'runs-on'"
-                );
         }
     }
 }

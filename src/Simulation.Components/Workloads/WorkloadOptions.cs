@@ -217,6 +217,9 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
     /// <summary>Whether the scenario sets <see cref="Roam"/>, even if to zero.</summary>
     internal bool HasRoam { get; private init; }
 
+    /// <summary>Whether each client waits for a response before it sends its next request.</summary>
+    internal bool IsClosedLoop => this is { Rate: null, Stages: [], RunsOnce: false };
+
     [Option(
         "The timeout of an operation, including retries. An operation that gets no reply in time counts as "
             + "failed, with an unknown outcome. Without 'rate', the default is at least ten times the latency "

@@ -119,7 +119,7 @@ internal static class OneGroupDatabase
 
         foreach (Node spare in ring.Pool.Nodes.Skip(nodes.Length))
         {
-            options.Disk.ApplyTo(spare.Device);
+            options.Disk.ApplyTo(spare.Device, deployment.Name);
         }
 
         Component database = ShardedStore.Deploy(deployment, plan, ring.Pool.Nodes, shards: 1);

@@ -265,7 +265,10 @@ internal sealed class YearlyModel
         writes +=
             Math.Max(0, remainder.WritesPerSecond - second.Impact.WritesPerSecond)
             * (second.RepairSeconds - meanOverlap);
-        string kind = string.Join(" + ", new[] { first.Kind, second.Kind }.Order(StringComparer.Ordinal));
+        string kind =
+            first.Kind == second.Kind
+                ? $"two {first.Kind} failures at once"
+                : $"{string.Join(" and ", new[] { first.Kind, second.Kind }.Order(StringComparer.Ordinal))} at once";
         Add(new($"{second.Id} during {first.Id}", kind, perYear, seconds, perYear * Math.Max(0, writes)));
     }
 

@@ -53,12 +53,7 @@ internal sealed class LongerRun(ILaboratory laboratory, ScenarioSource source, P
     }
 
     private static bool IsOpen(RunResult run, ExpectationOutcome check, RecoveryChecks checks) =>
-        check
-            is {
-                Claim: { Metric: Rto, Bounds: Bounds.Upper, Divisor: null },
-                Objection: Objection.None,
-                LacksEvidence: false
-            }
+        check is { Claim: { Metric: Rto, Bounds: Bounds.Upper, Divisor: null }, Objection: Objection.None }
         && (
             check.Judgement == Judgement.Held
                 ? checks == RecoveryChecks.All
@@ -81,7 +76,7 @@ internal sealed class LongerRun(ILaboratory laboratory, ScenarioSource source, P
             {
                 checks[index] = checks[index].WithValue(longer.Observed, longer.Was) with
                 {
-                    Judgement = longer.Judgement,
+                    Judgement = longer.WithEvidenceAssumed().Judgement,
                     Because = longer.Because,
                     Objection = longer.Objection,
                     LongerRun = repeat.Duration,

@@ -136,7 +136,7 @@ internal sealed class SurveyRuns
                 one.Claim.MeasuresStaleness
                 || (one.Claim.Limit is 1 && ScriptChecks.Includes(_plan.Cell, one.Claim))
             )
-            .Concat(run.Models.Where(_plan.Cell.Requires).Select(one => one.ToExpectation()));
+            .Concat(run.Models.Where(_plan.Cell.Requires).Select(one => one.Check));
         return new(
             FaultMeasurement.Of(run, _plan.Cell, _plan.Schedule, fault),
             [

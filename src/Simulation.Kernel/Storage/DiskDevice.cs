@@ -32,9 +32,6 @@ public sealed class DiskDevice
     /// <summary>The write throughput, which adds a size-dependent time to each sync. Null for no limit.</summary>
     public Bandwidth? WriteRate { get; set; }
 
-    /// <summary>Whether a component's options have replaced the default <see cref="SyncLatency"/>.</summary>
-    internal bool HasOwnSyncLatency { get; set; }
-
     internal World World => _world;
 
     /// <summary>Activates a rule, which is evaluated after the existing rules.</summary>

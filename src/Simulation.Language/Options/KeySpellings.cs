@@ -85,7 +85,7 @@ internal static class KeySpellings
                 return map.Without(plural.Key.Text);
             }
 
-            problems.Warning(
+            problems.Error(
                 ProblemCode.DoesNotFit,
                 plural.Key.Span,
                 $"'{plural.Key.Text}' has no effect, because '{key}' is set",

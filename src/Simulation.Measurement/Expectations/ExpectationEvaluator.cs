@@ -240,7 +240,7 @@ internal static class ExpectationEvaluator
 
         // A history that tests nothing does not have the expected violation either.
         bool isUntested =
-            measurements.VerdictOf(assertion.Workload, assertion.Model) is { LacksEvidence: true };
+            measurements.VerdictOf(assertion.Workload, assertion.Model) is { Check.LacksEvidence: true };
         return (isUntested ? Judgement.Held : kept.Judgement) switch
         {
             Judgement.Failed => new Evaluation(Judgement.Held, kept.Was, ""),

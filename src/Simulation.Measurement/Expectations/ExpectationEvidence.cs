@@ -66,12 +66,10 @@ internal sealed class ExpectationEvidence(RunMeasurements measurements)
                 Reads = verdicts.Min(one => one!.Reads),
                 Evidence = OfModel(Run, verdicts.MaxBy(one => one!.RestsOnRequests)!),
             },
-            Judgement.Unknown => outcome with
-            {
-                LacksEvidence = verdicts.All(one =>
-                    one is { LacksEvidence: true } or { Judgement: Judgement.Held }
-                ),
-            },
+            Judgement.Unknown
+                when verdicts.All(one =>
+                    one?.Check is { LacksEvidence: true } or { Judgement: Judgement.Held }
+                ) => outcome.WithoutData(outcome.Because),
             _ => outcome,
         };
     }
@@ -100,11 +98,13 @@ internal sealed class ExpectationEvidence(RunMeasurements measurements)
                 is not (MetricReading.Untold or MetricReading.AtLeast)
         );
         bool isOfService = MetricCatalog.Find(claim.Metric.Metric)?.Nature!.Subjects == Subjects.Service;
-        return outcome with
-        {
-            Because = lacksOnlyData ? $"{outcome.Because} {evidence.WhyNone}".TrimEnd() : outcome.Because,
-            LacksEvidence = evidence.WhyNone is not null || (isOfService && lacksOnlyData),
-        };
+        string because = lacksOnlyData ? $"{outcome.Because} {evidence.WhyNone}".TrimEnd() : outcome.Because;
+        return evidence.WhyNone is not null || (isOfService && lacksOnlyData)
+            ? outcome.WithoutData(because)
+            : outcome with
+            {
+                Because = because,
+            };
     }
 
     private Evidence Examine(Expectation.Compare claim, Window window)

@@ -48,7 +48,6 @@ internal static class ScriptEvidence
             {
                 Judgement = Judgement.Unknown,
                 Because = incomplete,
-                LacksEvidence = false,
             };
     }
 

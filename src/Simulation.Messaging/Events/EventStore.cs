@@ -109,7 +109,7 @@ internal sealed class EventStoreDefinition : ModelDefinition<EventStoreOptions>
         {
             int place = index;
             Node home = replicaNodes[place];
-            options.Disk.ApplyTo(home.Device);
+            options.Disk.ApplyTo(home.Device, deployment.Name);
             var truth = new EventTruth(world, deployment.Truth, home);
             layout.Replicas.Add(
                 world.Deploy(home, $"{deployment.Name}.log@{home.Name}", () =>

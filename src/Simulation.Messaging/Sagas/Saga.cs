@@ -213,7 +213,7 @@ internal sealed class SagaDefinition : ModelDefinition<SagaOptions>
         {
             int place = index;
             Node home = replicaNodes[place];
-            options.Disk.ApplyTo(home.Device);
+            options.Disk.ApplyTo(home.Device, deployment.Name);
             var truth = new SagaTruth(new EventTruth(world, deployment.Truth, home));
             layout.Orchestrators.Add(
                 world.Deploy(home, $"{deployment.Name}@{home.Name}", () =>

@@ -58,7 +58,9 @@ internal static class ObservedConsistency
         ];
         return Array.ConvertAll(
             firsts.Distinct().Count() == designs.Distinct().Count() ? firsts : designs,
-            one => one?.ToString()
+            one => one is null ? null : (one with { Names = [.. one.Names.Select(Gloss)] }).ToString()
         );
     }
+
+    private static string Gloss(string model) => model == "pram" ? "writer order (pram)" : model;
 }

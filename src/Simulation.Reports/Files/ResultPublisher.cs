@@ -1,6 +1,6 @@
 using System.Text.Json;
+using Simulation.Reports.Designs;
 using Simulation.Reports.Json;
-using Simulation.Scenarios.Running;
 
 namespace Simulation.Reports.Files;
 
@@ -8,28 +8,23 @@ namespace Simulation.Reports.Files;
 /// Moves a staged result to its final folder without losing stored data. A folder with other fingerprints is left
 /// alone, and the result takes the next free name, such as <c>7f3c91-2</c>. A folder with the same fingerprints gets
 /// the new files, and keeps those that the new result lacks, unless that would replace a complete result with a
-/// partial one.
+/// partial one, or with one of fewer seeds.
 /// </summary>
 internal static class ResultPublisher
 {
     /// <summary>Publishes a result and returns its folder.</summary>
     /// <param name="staged">The folder with all files of the result.</param>
     /// <param name="preferred">The folder that is named after the result's id.</param>
-    /// <param name="runs">The result's runs.</param>
+    /// <param name="report">The result's runs.</param>
     /// <param name="isPartial">Whether the result may lack runs or diagrams.</param>
     /// <exception cref="IOException">The files cannot be moved.</exception>
-    public static string Publish(
-        string staged,
-        string preferred,
-        IReadOnlyList<RunResult> runs,
-        bool isPartial
-    )
+    public static string Publish(string staged, string preferred, Report report, bool isPartial)
     {
         // The fingerprint of a run on real systems says nothing about its data.
-        bool isRepeatable = runs.All(run => run.IsRepeatable);
+        bool isRepeatable = report.StoredRuns.All(run => run.IsRepeatable);
         return NamesFrom(preferred)
             .First(target =>
-                TryMove(staged, target) || (isRepeatable && TryMerge(staged, target, runs, isPartial))
+                TryMove(staged, target) || (isRepeatable && TryMerge(staged, target, report, isPartial))
             );
     }
 
@@ -54,12 +49,12 @@ internal static class ResultPublisher
         }
     }
 
-    private static bool TryMerge(string staged, string target, IReadOnlyList<RunResult> runs, bool isPartial)
+    private static bool TryMerge(string staged, string target, Report report, bool isPartial)
     {
         if (
             StoredJson
                 .Read(Path.Combine(target, "result.json"), StoredSummary.Of)
-                ?.MayBeReplacedBy(runs, isPartial) != true
+                ?.MayBeReplacedBy(report, isPartial) != true
         )
         {
             return false;
@@ -93,7 +88,7 @@ internal static class ResultPublisher
     }
 
     /// <summary>The id and fingerprint of each run in a stored result, and whether it has all planned runs.</summary>
-    private sealed record StoredSummary(IReadOnlyList<string> Runs, bool IsComplete)
+    private sealed record StoredSummary(IReadOnlyList<string> Runs, int OtherSeedCount, bool IsComplete)
     {
         public static StoredSummary Of(JsonElement root)
         {
@@ -104,14 +99,16 @@ internal static class ResultPublisher
                         .EnumerateArray()
                         .Select(run => $"{run.Text("id")} {run.Text("fingerprint")}"),
                 ],
+                root.TryGetProperty("other_seeds", out JsonElement others) ? others.GetArrayLength() : 0,
                 !root.TryGetProperty("missing_runs", out _)
             );
         }
 
-        public bool MayBeReplacedBy(IReadOnlyList<RunResult> runs, bool isPartial) =>
+        public bool MayBeReplacedBy(Report report, bool isPartial) =>
             !(isPartial && IsComplete)
+            && OtherSeedCount <= report.OtherSeeds.Count
             && Runs.SequenceEqual(
-                runs.Select(run => $"{run.Id} {Figures.Hash(run.Fingerprint)}"),
+                report.StoredRuns.Select(run => $"{run.Id} {Figures.Hash(run.Fingerprint)}"),
                 StringComparer.Ordinal
             );
     }

@@ -199,8 +199,12 @@ internal static class RunJson
         new JsonMap()
             .With("anomaly", model.Anomaly)
             .With("because", model.Because)
-            .WithOnly(model.Blame is not null, "blame", CausesJson.Of(model.Blame))
-            .WithOnly(model.Explanation is not null, "explanation", ScriptJson.Of(model.Explanation))
+            .WithOnly(model.Check.Blame is not null, "blame", CausesJson.Of(model.Check.Blame))
+            .WithOnly(
+                model.Check.Explanation is not null,
+                "explanation",
+                ScriptJson.Of(model.Check.Explanation)
+            )
             .With("judgement", Word(model.Judgement))
             .With("model", model.Model)
             .With("operations", ToJsonList(model.Operations, OperationJson))

@@ -3,10 +3,16 @@ using Simulation.Scenarios.Running;
 
 namespace Simulation.Results.Running;
 
-/// <summary>Why a value within its bound is not a pass.</summary>
+/// <summary>Why a measured verdict does not count.</summary>
 internal enum Objection
 {
     None,
+
+    /// <summary>There was nothing to measure or check.</summary>
+    NoData,
+
+    /// <summary>The run has an unmet precondition, such as a fault that did not take place.</summary>
+    Precondition,
 
     /// <summary>Nothing was observed that could have violated the claim.</summary>
     Untested,
@@ -104,14 +110,12 @@ internal static class ClaimJudge
             is { Objection: not Objection.None } ruling
             ? (ruling.Objection == Objection.Untested ? check.WithValue(null) : check) with
             {
-                Judgement = ruling.Judgement,
                 Objection = ruling.Objection,
                 Because =
                     ruling.Objection == Objection.Gap
                     && (check.WindowStart is not null || check.Claim.Model is not null)
                         ? $"{ruling.Because.TrimEnd('.')}, or add 'severity: warn' to accept the gap."
                         : ruling.Because,
-                LacksEvidence = ruling.Objection is Objection.Untested or Objection.Incomplete,
             }
             : check;
 

@@ -30,63 +30,28 @@ internal static class EvidenceRule
     public static RunResult WithholdPasses(RunResult run) =>
         Obstacles(run).FirstOrDefault() is not { Because: var because }
             ? run
-            : run with
-            {
-                Expectations =
-                [
-                    .. run.Expectations.Select(one =>
-                        one is { Judgement: Judgement.Held, IsWarning: false }
-                            ? one with
-                            {
-                                Judgement = Judgement.Unknown,
-                                Because = because,
-                                LacksEvidence = true,
-                                IsWithheld = true,
-                            }
-                            : one
-                    ),
-                ],
-                Models =
-                [
-                    .. run.Models.Select(one =>
-                        one is { Judgement: Judgement.Held, IsWarning: false }
-                            ? one with
-                            {
-                                Judgement = Judgement.Unknown,
-                                Because = because,
-                                LacksEvidence = true,
-                                IsWithheld = true,
-                            }
-                            : one
-                    ),
-                ],
-            };
+            : run.WithChecks(one =>
+                one is { Judgement: Judgement.Held, IsWarning: false }
+                    ? one with
+                    {
+                        Objection = Objection.Precondition,
+                        Because = because,
+                    }
+                    : one
+            );
 
     /// <summary>Returns a trial as it counts if other trials provide the evidence that it lacks.</summary>
     public static RunResult WithEvidenceAssumed(RunResult run) =>
-        run with
+        run.WithChecks(one => one.WithEvidenceAssumed()) with
         {
             UnmetPreconditions = [],
-            Expectations =
-            [
-                .. run.Expectations.Select(one =>
-                    one.LacksEvidence ? one with { Judgement = Judgement.Held } : one
-                ),
-            ],
-            Models =
-            [
-                .. run.Models.Select(one =>
-                    one.LacksEvidence ? one with { Judgement = Judgement.Held } : one
-                ),
-            ],
         };
 
     /// <summary>Returns the faults and checks for which a trial has no evidence, each with the reason.</summary>
     public static Dictionary<string, string> UntestedIn(RunResult run) =>
         run
             .UnmetPreconditions.Concat(
-                run.Expectations.Concat(run.Models.Select(model => model.ToExpectation()))
-                    .Where(one => one is { LacksEvidence: true, IsWarning: false, IsWithheld: false })
+                run.Checks.Where(one => one is { LacksEvidence: true, IsWarning: false, IsWithheld: false })
             )
             .GroupBy(one => $"{one.That} {one.Part}".TrimEnd(), StringComparer.Ordinal)
             .ToDictionary(same => same.Key, same => same.First().Because, StringComparer.Ordinal);

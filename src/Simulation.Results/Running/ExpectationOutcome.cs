@@ -26,6 +26,13 @@ public sealed record ExpectationOutcome(
     SimTime? At
 )
 {
+    /// <summary>The verdict, which is the measured one unless there is an objection to it.</summary>
+    public Judgement Judgement
+    {
+        get => Objection == Objection.None ? field : Judgement.Unknown;
+        init => (field, Objection) = (value, Objection.None);
+    } = Judgement;
+
     /// <summary>
     /// The time window of the expectation, such as <c>during cut</c>, or empty for the whole run.
     /// </summary>
@@ -74,15 +81,20 @@ public sealed record ExpectationOutcome(
     /// <summary>
     /// Whether a pass became unknown because the run had nothing that could have violated it. Another seed may decide.
     /// </summary>
-    internal bool LacksEvidence { get; init; }
+    internal bool LacksEvidence =>
+        Objection is Objection.NoData or Objection.Precondition or Objection.Untested or Objection.Incomplete;
 
     /// <summary>Whether a pass became unknown only because the run has an unmet precondition.</summary>
-    internal bool IsWithheld { get; init; }
+    internal bool IsWithheld => Objection == Objection.Precondition;
+
+    /// <summary>Whether the objection is to the measured value itself.</summary>
+    internal bool IsValueInDoubt =>
+        Objection is not (Objection.None or Objection.NoData or Objection.Precondition);
 
     /// <summary>What the measurement examined.</summary>
     internal Evidence Evidence { get; init; } = Evidence.WholeRun;
 
-    /// <summary>Why <see cref="ClaimJudge"/> made a pass unknown.</summary>
+    /// <summary>Why the measured verdict does not count. Setting <see cref="Judgement"/> clears it.</summary>
     internal Objection Objection { get; init; }
 
     /// <summary>Whether a pass became unknown because the run met a known gap of the model.</summary>
@@ -116,6 +128,19 @@ public sealed record ExpectationOutcome(
 
     /// <summary>Which faults the failure needs, or null if that was not tested.</summary>
     internal BlameOutcome? Blame { get; init; }
+
+    /// <summary>Returns an unknown verdict, which counts as a pass beside a run that had data.</summary>
+    internal ExpectationOutcome WithoutData(string because) =>
+        this with
+        {
+            Judgement = Judgement.Held,
+            Objection = Objection.NoData,
+            Because = because,
+        };
+
+    /// <summary>Returns the outcome as it counts if another run has the evidence that it lacks.</summary>
+    internal ExpectationOutcome WithEvidenceAssumed() =>
+        LacksEvidence ? this with { Objection = Objection.None } : this;
 
     /// <summary>Returns the outcome with a measured number, or with a word if there is none.</summary>
     internal ExpectationOutcome WithValue(ObservedValue? value, string otherwise = "") =>

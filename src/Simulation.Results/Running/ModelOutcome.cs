@@ -19,11 +19,45 @@ public sealed record ModelOutcome(
     IReadOnlyList<Operation> Operations
 )
 {
-    /// <summary>Whether a failure is only reported and does not affect the run's verdict.</summary>
-    public bool IsWarning { get; init; }
+    /// <summary>The verdict in the form of an expectation without a source position.</summary>
+    internal ExpectationOutcome Check { get; init; } =
+        new($"history({Workload}) is {Model}", "", 0, IsWarning: false, Judgement, Anomaly, Because, At: null)
+        {
+            Claim = new()
+            {
+                Kind = ClaimKind.History,
+                Workload = Workload,
+                Model = Model,
+            },
+        };
 
-    /// <inheritdoc cref="ExpectationOutcome.LacksEvidence"/>
-    internal bool LacksEvidence { get; init; }
+    /// <summary>The verdict.</summary>
+    public Judgement Judgement
+    {
+        get => Check.Judgement;
+        init => Check = Check with { Judgement = value };
+    }
+
+    /// <summary>The name of the anomaly, or empty unless the check failed.</summary>
+    public string Anomaly
+    {
+        get => Check.Was;
+        init => Check = Check with { Was = value };
+    }
+
+    /// <summary>An explanation with the clients, keys, values and times involved.</summary>
+    public string Because
+    {
+        get => Check.Because;
+        init => Check = Check with { Because = value };
+    }
+
+    /// <summary>Whether a failure is only reported and does not affect the run's verdict.</summary>
+    public bool IsWarning
+    {
+        get => Check.IsWarning;
+        init => Check = Check with { IsWarning = value };
+    }
 
     /// <summary>Whether only the clients' reads can violate the model, as opposed to the final state.</summary>
     internal bool RestsOnRequests { get; init; }
@@ -31,17 +65,8 @@ public sealed record ModelOutcome(
     /// <summary>Whether the model held, but the search for a wrong mismatch of a cas was undecided.</summary>
     internal bool HasUncheckedMismatches { get; init; }
 
-    /// <inheritdoc cref="ExpectationOutcome.IsWithheld"/>
-    internal bool IsWithheld { get; init; }
-
     /// <summary>The number of reads of written keys, or null if the model does not rest on reads.</summary>
     internal int? Reads { get; init; }
-
-    /// <inheritdoc cref="ExpectationOutcome.Blame"/>
-    internal BlameOutcome? Blame { get; init; }
-
-    /// <summary>The steps of a class's replicas in the counterexample, unless an expectation shows them.</summary>
-    internal ScriptExplanation? Explanation { get; init; }
 
     /// <summary>The findings of the write audit that <see cref="Because"/> includes.</summary>
     internal IReadOnlyList<WriteExplanation> WriteAnomalies { get; init; } = [];
@@ -51,21 +76,4 @@ public sealed record ModelOutcome(
         Operations.Select(one => one.Key).Distinct(StringComparer.Ordinal).ToList() is [var only]
             ? only
             : null;
-
-    /// <summary>Returns the verdict in the form of an expectation without a source position.</summary>
-    internal ExpectationOutcome ToExpectation() =>
-        new($"history({Workload}) is {Model}", "", 0, IsWarning, Judgement, Anomaly, Because, At: null)
-        {
-            Claim = new()
-            {
-                Kind = ClaimKind.History,
-                Workload = Workload,
-                Model = Model,
-            },
-            LacksEvidence = LacksEvidence,
-            IsWithheld = IsWithheld,
-            Blame = Blame,
-            Explanation = Explanation,
-            FailedCheck = Explanation is null ? null : (Model, Explanation.Failure.End),
-        };
 }

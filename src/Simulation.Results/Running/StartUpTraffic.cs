@@ -14,13 +14,9 @@ internal static class StartUpTraffic
     /// <summary>Returns an invariant's pass, or unknown after only start-up traffic or a gap of a model.</summary>
     public static ExpectationOutcome Weigh(ExpectationOutcome held, RunResult run) =>
         IsAll(run.Workloads)
-            ? held with
-            {
-                Judgement = Judgement.Unknown,
-                Because =
-                    "No operation of a workload succeeded, so the invariant may have seen only start-up traffic. "
-                    + "Fix the cause of the failures, or run longer.",
-                LacksEvidence = true,
-            }
+            ? held.WithoutData(
+                "No operation of a workload succeeded, so the invariant may have seen only start-up traffic. "
+                    + "Fix the cause of the failures, or run longer."
+            )
             : ClaimJudge.Apply(held, run, Claim.OfProgram);
 }

@@ -17,10 +17,7 @@ internal static class ClosedLoopWaits
     /// <summary>Returns a warning for each workload whose waits are far more than its errors suggest.</summary>
     public static IEnumerable<string> NotesOn(ScenarioCell cell, RunResult run) =>
         from workload in run.Faults.Any(fault => !fault.TouchedNothing) ? run.Workloads : []
-        where
-            cell.Workloads.Any(one =>
-                one.Name == workload.Name && one is { Rate: null, Stages.Count: 0, RunsOnce: false }
-            )
+        where cell.Workloads.Any(one => one.Name == workload.Name && one.IsClosedLoop)
         let whole = workload.Windows[0]
         let failed = (double)(whole.Refused + whole.Lost) / (whole.Succeeded + whole.Refused + whole.Lost)
         let waited = WaitedFraction(workload, whole)

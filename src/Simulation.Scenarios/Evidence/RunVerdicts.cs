@@ -72,22 +72,17 @@ internal static class RunVerdicts
         RunResult run,
         ModelOutcome model
     ) =>
-        ClaimJudge.Apply(
-            model.ToExpectation() with
-            {
-                Evidence = ExpectationEvidence.OfModel(evidence, model),
-            },
-            run,
-            Claims.OfModels(model.Workload, [model.Model])
-        )
-            is { Objection: not Objection.None } check
-            ? model with
-            {
-                Judgement = check.Judgement,
-                Because = check.Because,
-                LacksEvidence = check.LacksEvidence,
-            }
-            : model;
+        model with
+        {
+            Check = ClaimJudge.Apply(
+                model.Check with
+                {
+                    Evidence = ExpectationEvidence.OfModel(evidence, model),
+                },
+                run,
+                Claims.OfModels(model.Workload, [model.Model])
+            ),
+        };
 
     /// <summary>Adds what the metrics of the whole run rest on, which a stored result needs for later gates.</summary>
     private static WorkloadOutcome WithEvidence(RunEvidence evidence, RunResult run, WorkloadOutcome workload)

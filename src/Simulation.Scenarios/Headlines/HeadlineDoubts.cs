@@ -25,7 +25,7 @@ internal sealed class HeadlineDoubts(ScenarioCell cell, RunResult run)
             .FirstOrDefault(one => ReferenceEquals(one.First.Expectation, expectation.Expectation))
             .Second switch
         {
-            null or { Judgement: Judgement.Held, Objection: Objection.None } => value,
+            null or { Judgement: Judgement.Held } => value,
 
             // The restart itself decided, and not the longer window that includes its aftermath.
             { Judgement: Judgement.Failed, Observed: { } number } check
@@ -35,8 +35,8 @@ internal sealed class HeadlineDoubts(ScenarioCell cell, RunResult run)
                     HasFailed = true,
                     DecidingValue = (double)number.Value,
                 },
-            { Objection: Objection.None } => value with { HasFailed = true },
-            _ => value with { HasFailed = true, IsInDoubt = true },
+            { IsValueInDoubt: true } => value with { HasFailed = true, IsInDoubt = true },
+            _ => value with { HasFailed = true },
         };
 
     private HeadlineOutcome Mark(HeadlineOutcome value, WorkloadOutcome workload)

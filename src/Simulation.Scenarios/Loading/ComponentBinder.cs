@@ -167,11 +167,7 @@ internal sealed class ComponentBinder(BindContext context)
                 )
                 {
                     ServesEveryKey = function => support.SupportsForEveryKey(callee.Name, function),
-                    HasOwnClientByName = name =>
-                        byName[name]
-                            .Any(other =>
-                                other.Language != ClientLanguage.Keys || other.Options is IKeyRoutes
-                            ),
+                    HasOwnClientByName = name => byName[name].Any(other => other.HasOwnClient),
                 };
                 if (caller.Kind.CheckConnection(caller.Options, called) is { } problem)
                 {

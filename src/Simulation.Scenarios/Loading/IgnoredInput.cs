@@ -30,11 +30,6 @@ internal static class IgnoredInput
                 )
                 .Select(one => $"'{one.Text}' applies to no run (line {one.Line})"),
         ];
-        return cells.ConvertAll(cell => cell with { Ignored = [.. ofAll, .. WindowsOfModelsIn(cell)] });
+        return cells.ConvertAll(cell => cell with { Ignored = ofAll });
     }
-
-    private static IEnumerable<string> WindowsOfModelsIn(ScenarioCell cell) =>
-        from one in cell.Expectations
-        where one is not { During: null, After: null } && one.Expectation.NamedModels().Any()
-        select $"'{(one.During is null ? "after" : "during")}' has no effect on a consistency check (line {one.Line})";
 }

@@ -170,7 +170,7 @@ internal sealed class UnlimitedHardware(ScenarioCell cell, Func<WorkloadOptions,
     private bool IsAmbiguous(PlannedComponent store) =>
         store.Options is IKeyStoreOptions { ServiceTime: { } time }
         && (
-            Callers[store.Name].Any(one => one is { Rate: null, Stages: [], RunsOnce: false })
+            Callers[store.Name].Any(one => one.IsClosedLoop)
             || Callers[store.Name].Sum(rateOf) * time.EstimateMeanSeconds() > 0.5
         );
 

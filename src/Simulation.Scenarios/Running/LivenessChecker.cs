@@ -67,7 +67,8 @@ internal static class LivenessChecker
         bool hasFailed = stuck.Judgement == Judgement.Failed;
         return WithDelay(whole, stuck.FirstAnswer, heal) with
         {
-            Judgement = stuck.Judgement,
+            Judgement = stuck.LacksEvidence ? Judgement.Held : stuck.Judgement,
+            Objection = stuck.LacksEvidence ? Objection.NoData : Objection.None,
             Because =
                 $"All faults healed at {heal}, but no {stuck.Name} succeeded in time, and {stuck.Failures} failed."
                 + (
@@ -77,7 +78,6 @@ internal static class LivenessChecker
                     : " None was sent near the deadline, so extend the load or raise its rate."
                 ),
             At = hasFailed ? deadline : null,
-            LacksEvidence = stuck.LacksEvidence,
         };
     }
 

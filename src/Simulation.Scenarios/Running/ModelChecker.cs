@@ -84,7 +84,7 @@ internal static class ModelChecker
         ConsistencyModel asked = ConsistencyModels.Find(outcome.Model)!;
         return asked == model
             || (
-                (outcome.Judgement == Judgement.Held || outcome.LacksEvidence)
+                (outcome.Judgement == Judgement.Held || outcome.Check.LacksEvidence)
                 && ConsistencyModels.Implies(asked, model)
             )
             || (outcome.Judgement == Judgement.Failed && ConsistencyModels.Implies(model, asked));
@@ -235,9 +235,7 @@ internal static class ModelChecker
             : (evidence.WhyUntested(model) ?? WhyUnwritten(record)) is { } reason
                 ? outcome with
                 {
-                    Judgement = Judgement.Unknown,
-                    Because = reason,
-                    LacksEvidence = true,
+                    Check = outcome.Check.WithoutData(reason),
                     Reads = evidence.ReadsFor(model),
                 }
             : outcome with
@@ -270,6 +268,11 @@ internal static class ModelChecker
         verdict switch
         {
             Verdict.Holds => new ModelOutcome(workload, model, Judgement.Held, "", "", []),
+            Verdict.Undecided { LacksEvidence: true } undecided
+                when ToOutcome(workload, model, new Verdict.Holds()) is var held => held with
+            {
+                Check = held.Check.WithoutData(undecided.Reason),
+            },
             Verdict.Undecided undecided => new ModelOutcome(
                 workload,
                 model,
@@ -277,10 +280,7 @@ internal static class ModelChecker
                 "",
                 undecided.Reason,
                 []
-            )
-            {
-                LacksEvidence = undecided.LacksEvidence,
-            },
+            ),
             Verdict.Violated violated => new ModelOutcome(
                 workload,
                 model,

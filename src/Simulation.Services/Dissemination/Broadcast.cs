@@ -51,7 +51,7 @@ internal sealed class BroadcastDefinition : ModelDefinition<BroadcastOptions>
         for (int index = 0; index < nodes.Length; index++)
         {
             int nodeIndex = index;
-            options.Disk.ApplyTo(nodes[nodeIndex].Device);
+            options.Disk.ApplyTo(nodes[nodeIndex].Device, deployment.Name);
             IReadOnlyList<int> neighbours = Overlay.Neighbours(
                 options.Overlay,
                 nodes.Length,

@@ -50,17 +50,6 @@ internal sealed class CalledComponents(ComponentDeployment deployment, ServiceOp
     /// <summary>Returns the deployed service, which shares the ground truth of its data source.</summary>
     public Component CreateService(string description, IReadOnlyList<ProcessRef> replicas)
     {
-        if (options.ForwardSessionTokens && DataSource is { CachedStore: not null } cache)
-        {
-            RunNotes
-                .Of(deployment.World)
-                .Add(
-                    "idle-key",
-                    $"'forward-session-tokens' of '{deployment.Name}' has no effect, because the cache "
-                        + $"'{cache.Name}' keeps its own tokens."
-                );
-        }
-
         return new(deployment.Name, description, replicas, DataSource?.Truth ?? deployment.Truth)
         {
             Holders = DataSource?.Holders ?? replicas,

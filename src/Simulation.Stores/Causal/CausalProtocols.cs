@@ -27,6 +27,8 @@ internal sealed class BayouProtocol : ProtocolDefinition<CausalOptions>
 {
     public override string Name => "bayou";
 
+    internal override string Gloss => " with session guarantees";
+
     public override string Summary =>
         "Every replica accepts writes. Session tokens provide the selected session guarantees.";
 

@@ -19,6 +19,9 @@ internal abstract class ProtocolDefinition<TSettings>
     /// <summary>A short description.</summary>
     public abstract string Summary { get; }
 
+    /// <summary>The words that follow the name in a report, if the name says nothing about the protocol.</summary>
+    internal virtual string Gloss => "";
+
     /// <summary>The names of the events that the replicas emit.</summary>
     public abstract IReadOnlyList<string> Events { get; }
 

@@ -191,7 +191,11 @@ public sealed class ShardMoverTests
         ).Validate();
 
         Assert.Empty(result.Cells);
-        Assert.Contains("adds routers", string.Concat(result.Problems), StringComparison.Ordinal);
+        Assert.Contains(
+            "'writes.ack' is not offered",
+            string.Concat(result.Problems),
+            StringComparison.Ordinal
+        );
     }
 
     [SlowTheory]

@@ -248,10 +248,7 @@ public sealed class ActorStoreTests
         RunResult expected = Run(Of(Local, rest: "expect: [{that: history(load) is linearizable}]"));
         RunResult listed = Run(Of(Local, rest: "check: [{history: load, models: [linearizable]}]"));
 
-        Assert.Equal(
-            expected.Expectations[0].Explanation!.Steps,
-            listed.Models[0].ToExpectation().Explanation!.Steps
-        );
+        Assert.Equal(expected.Expectations[0].Explanation!.Steps, listed.Models[0].Check.Explanation!.Steps);
     }
 
     [Theory]

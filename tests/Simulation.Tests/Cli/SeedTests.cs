@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Simulation.Experiments.Lab;
 using Simulation.Testing;
 using Simulation.Tests.Contracts;
 using Simulation.Tests.Guards;
@@ -41,6 +42,14 @@ public sealed class SeedTests : IDisposable
     [InlineData("availability > 30%", 0)]
     public void A_limit_must_hold_in_every_seed(string that, int exit) =>
         Assert.Equal(exit, Run($"{EitherReplica}expect: [{{that: '{that}'}}]").Exit);
+
+    [Fact]
+    public void What_if_takes_as_many_seeds_as_a_run() =>
+        Assert.Contains(
+            $"SEED_COUNT = {SeedSeries.DefaultCount};",
+            File.ReadAllText(Repository.PathOf("src", "Simulation.Server", "Assets", "what-if.js")),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void A_written_seed_is_one_run()
@@ -97,6 +106,20 @@ public sealed class SeedTests : IDisposable
         Assert.Equal(
             1,
             (await _site.RunAsync("run", Stored("one", "scenario.resolved.yaml"), "--no-report")).Exit
+        );
+    }
+
+    [SlowFact, Landing]
+    public async Task A_run_of_one_seed_does_not_replace_the_result_of_five()
+    {
+        string file = Repository.PathOf("tests", "data", "verdicts", "either-replica.yaml");
+
+        await _site.RunAsync("run", file);
+        await _site.RunAsync("run", file, "--seed=1");
+
+        Assert.Contains(
+            Directory.GetFiles(_site.PathOf("results"), "result.json", SearchOption.AllDirectories),
+            path => JsonElement.Parse(File.ReadAllText(path)).TryGetProperty("other_seeds", out _)
         );
     }
 

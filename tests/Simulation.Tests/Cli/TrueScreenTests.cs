@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Simulation.Tests.Availability;
 using static Simulation.Tests.Cli.SeedTests;
 
 namespace Simulation.Tests.Cli;
@@ -89,6 +90,29 @@ public sealed class TrueScreenTests
                 flag
             ).Exit
         );
+
+    [Theory]
+    [InlineData(Users + "expect: [{that: history(users) is linearizable, during: 1s..2s}]", "whole history")]
+    [InlineData(
+        "workload: [{name: users, target: api, rate: 20/s}]",
+        "keeps its own tokens",
+        ", hot: {kind: cache, of: db}, api: {kind: service, calls: [hot], forward-session-tokens: true}"
+    )]
+    [InlineData(
+        "workload: [{name: users, target: jobs, run: send, rate: 1/s, fail-fast: true}]\n"
+            + "script: \"export async function send() { await jobs.send('k', 1); }\"",
+        "through its own driver",
+        ", jobs: {kind: message-broker}"
+    )]
+    public void A_key_that_another_block_makes_idle_is_refused(string blocks, string cause, string more = "")
+    {
+        (int exit, _, string error) = Run(
+            $"duration: 2s\ncomponents: {{db: {{kind: kv-store}}{more}}}\n{blocks}"
+        );
+
+        Assert.Equal(65, exit);
+        Assert.Contains(cause, error.Unwrapped(), StringComparison.Ordinal);
+    }
 
     /// <summary>At 20 requests a second, one worker is half busy at 25 ms a request.</summary>
     [Theory]

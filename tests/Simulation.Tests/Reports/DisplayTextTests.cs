@@ -36,7 +36,7 @@ public sealed class DisplayTextTests
         ExpectationOutcome expectation = run.Expectations[0] with
         {
             That = $"history({model.Workload}) is {model.Model}",
-            Claim = model.ToExpectation().Claim,
+            Claim = model.Check.Claim,
             Judgement = Judgement.Unknown,
         };
 

@@ -53,7 +53,7 @@ internal static class ScriptBlocks
         (
             from design in report.Designs
             from run in design.Runs
-            from check in run.Expectations.Concat(run.Models.Select(model => model.ToExpectation()))
+            from check in run.Checks
             where check.Explanation is not null
             orderby check.Judgement == Judgement.Held
             select new Finding(design.Title, run, check, [])

@@ -26,7 +26,7 @@ internal static class WrongDataExplanations
 
     private static IEnumerable<Explanation> OfScriptChecks(Design design) =>
         from run in design.Runs
-        from check in run.Expectations.Concat(run.Models.Select(model => model.ToExpectation()))
+        from check in run.Checks
         where check.Explanation is { IsOfReplicas: false } or { Anomalies.Count: > 0 }
         select new Explanation(Topic.WrongData, run, WrongDataSentences.Of(check.Explanation!, run))
         {

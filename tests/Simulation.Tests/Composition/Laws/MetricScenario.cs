@@ -99,9 +99,12 @@ internal sealed record MetricScenario(int Seed, long Duration, long Warmup)
             design.Function is not null ? choices.Pick("300ms", "900ms")
             : design.Capacity is null ? choices.Pick("300ms", "1s", "1s", "4s")
             : choices.Pick("2s", "20s");
+        string limit = design.Load.Contains("kind: messages", StringComparison.Ordinal)
+            ? ""
+            : $", timeout: {timeout}";
         List<PlannedLoad> loads =
         [
-            new("w", $"{design.Load}, {pace}, timeout: {timeout}", load)
+            new("w", $"{design.Load}, {pace}{limit}", load)
             {
                 IsScripted = design.Function is not null,
                 Capacity = design.Capacity,

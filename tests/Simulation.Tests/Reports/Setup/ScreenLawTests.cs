@@ -3,6 +3,9 @@ using System.Text.RegularExpressions;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Runs.Blocks;
 using Simulation.Reports.Setup;
+using Simulation.Results.Running;
+using Simulation.Scenarios.Running;
+using Simulation.Testing;
 using Simulation.Tests.Composition.Laws.Physics;
 
 namespace Simulation.Tests.Reports.Setup;
@@ -75,6 +78,38 @@ public sealed class ScreenLawTests
     [InlineData("cut b", "All is well")]
     public void The_judge_rejects_a_false_statement(string fault, string sentence) =>
         Assert.False(new FaultStatements(Watch("etcd", fault)).IsTrue(sentence));
+
+    /// <summary>The minority has two of five nodes. While one of them is down, its clients reach only the other.</summary>
+    [SlowTheory, Landing]
+    [InlineData("product: etcd")]
+    [InlineData("product: mongodb")]
+    [InlineData("kind: kv-store, protocol: raft")]
+    public void A_replica_that_crashes_during_a_cut_is_not_counted_as_reachable(string store)
+    {
+        RunResult run = TestScenario.RunWithNamedModels(
+            TestScenario.Load(
+                $$"""
+                scenario: v1
+                name: overlap
+                duration: 50s
+                topology: {regions: {big: {nodes: [n1, n2, n3]}, small: {nodes: [n4, n5]} } }
+                components: {db: { {{store}}, replication: {factor: 5} } }
+                workload: [{name: users, target: db, clients: {small: 4}, rate: 20/s, mix: {write: 100%} }]
+                faults:
+                  - {id: cut, at: 10s, for: 35s, inject: partition, groups: [[big], [small]]}
+                  - {id: down, at: 25s, for: 10s, inject: crash, nodes: [n4]}
+                """
+            )[0]
+        );
+
+        CauseOutcome[] both = Array.FindAll([.. run.Causes], one =>
+            one.Description.ToString().Contains("could reach 2 of 5", StringComparison.Ordinal)
+        );
+        Assert.Contains(run.Causes, one =>
+            one.Description.ToString().Contains("could reach 1 of 5", StringComparison.Ordinal)
+        );
+        Assert.All(both, one => Assert.False(one.First.TotalSeconds is > 26 and < 34, one.ToString()));
+    }
 
     private static FaultWitness Watch(string subject, string fault) =>
         new(

@@ -1,3 +1,4 @@
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
@@ -64,19 +65,24 @@ public sealed class SharedLimitTests
     [InlineData("fsync: 20ms", false)]
     [InlineData("rate: 1MB/s", false)]
     [InlineData("fsync: 5ms", true)]
-    public void A_run_warns_if_components_write_different_values_for_one_disk(string other, bool warns)
+    public void Latency_is_unknown_if_components_write_different_values_for_one_disk(
+        string other,
+        bool differs
+    )
     {
-        RunResult run = LabScenario.Expect(
+        string scenario = LabScenario.Text(
             $$"""
             components:
               db: {product: patroni, disk: {fsync: 20ms} }
               idle: {kind: message-broker, disk: { {{other}} } }
             {{Writes}}
-            """,
-            "availability > 90%"
+            expect: [{that: p50(latency) < 1s}]
+            """
         );
 
-        Assert.Equal(warns, run.Notes.Any(note => note.Contains("'disk.fsync'", StringComparison.Ordinal)));
+        RunResult run = TestScenario.RunWithNamedModels(TestScenario.Load(scenario).Single());
+
+        Assert.Equal(differs ? Judgement.Unknown : Judgement.Held, run.Expectations[0].Judgement);
     }
 
     private static void Check(string blocks) =>
