@@ -33,20 +33,9 @@ internal static class SeedVerdicts
     /// <summary>Returns a run's exit code if other seeds show all that it lacks.</summary>
     public static ExitCode BestExit(RunResult run) =>
         Verdicts.Exit([
-            EvidenceRule.WithEvidenceAssumed(run) with
-            {
-                Expectations =
-                [
-                    .. run.Expectations.Select(one =>
-                        one.LacksEvidence || one.Claim.NeedsOneSeed
-                            ? one with
-                            {
-                                Judgement = Judgement.Held,
-                            }
-                            : one
-                    ),
-                ],
-            },
+            EvidenceRule
+                .WithEvidenceAssumed(run)
+                .WithChecks(one => one.Claim.NeedsOneSeed ? one with { Judgement = Judgement.Held } : one),
         ]);
 
     private static IEnumerable<RunResult> CombineDesign(RunResult[] seeds)
@@ -60,7 +49,9 @@ internal static class SeedVerdicts
         [
             .. seeds
                 .SelectMany(run => run.Expectations)
-                .Where(one => one is { Claim.NeedsOneSeed: true, Judgement: Judgement.Held }),
+                .Where(one =>
+                    one is { Claim.NeedsOneSeed: true, Judgement: Judgement.Held, LacksEvidence: false }
+                ),
         ];
         RunResult WithSeen(RunResult run) =>
             run with

@@ -2,7 +2,6 @@ using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Storage;
-using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Stores;
 
@@ -40,20 +39,16 @@ internal sealed record DiskOptions
     /// <summary>Applies the written options to a node's disk, which all components on the node share.</summary>
     internal void ApplyTo(DiskDevice device, string component)
     {
-        if (WrittenFsync is { } fsync)
+        if (
+            WrittenFsync is { } fsync
+            && SharedDisks.Claim(device, component, "fsync", fsync.EstimateMeanSeconds())
+        )
         {
-            SharedDisks.Record(
-                device,
-                component,
-                "fsync",
-                fsync.Describe(one => new SimDuration(one).ToString())
-            );
             device.SyncLatency = fsync;
         }
 
-        if (Rate is { } rate)
+        if (Rate is { } rate && SharedDisks.Claim(device, component, "rate", 1.0 / rate.BytesPerSecond))
         {
-            SharedDisks.Record(device, component, "rate", rate.ToString());
             device.WriteRate = rate;
         }
     }

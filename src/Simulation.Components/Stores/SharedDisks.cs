@@ -4,36 +4,43 @@ using Simulation.Kernel.Time;
 
 namespace Simulation.Components.Stores;
 
-/// <summary>Finds the components whose disk option another component on the same node replaces.</summary>
+/// <summary>Gives a disk the slowest value that the components on its node have written for an option.</summary>
 internal sealed class SharedDisks
 {
     private const string PartName = "shared disks";
 
-    private readonly List<(DiskDevice Device, string Key, string Component, string Value)> _written = [];
+    private readonly List<Setting> _written = [];
 
-    /// <summary>Records a written option, and withholds the results that rest on an earlier, different value.</summary>
-    public static void Record(DiskDevice device, string component, string key, string value)
+    /// <summary>
+    /// Records an option, and returns whether it applies. The failures of a component that has written a faster value
+    /// become unknown.
+    /// </summary>
+    /// <param name="device">The disk.</param>
+    /// <param name="component">The component that has written the option.</param>
+    /// <param name="key">The option's key.</param>
+    /// <param name="seconds">The time of a sync, or of one byte.</param>
+    public static bool Claim(DiskDevice device, string component, string key, double seconds)
     {
         if (device.World.Installed<SharedDisks>(PartName) is not { } disks)
         {
             device.World.Install(PartName, disks = new SharedDisks());
         }
 
-        foreach (
-            var earlier in disks._written.Where(one =>
-                (one.Device, one.Key) == (device, key) && one.Value != value
-            )
-        )
+        disks._written.Add(new(device, key, component, seconds));
+        List<Setting> same = disks._written.FindAll(one => (one.Device, one.Key) == (device, key));
+        Setting slowest = same.MaxBy(one => one.Seconds)!;
+        foreach (Setting faster in same.Where(one => one.Seconds < slowest.Seconds))
         {
             GapCondition gap = GapCondition.Reported(
-                $"'{earlier.Component}' and '{component}' share a node, and set 'disk.{key}' to {earlier.Value} and "
-                    + $"{value}. Its one disk uses {value}.",
+                $"'{faster.Component}' shares a node with '{slowest.Component}', so its disk has the slower 'disk.{key}'.",
                 "Write one value, or separate them with 'runs-on'",
-                GapClaims.Service
+                GapClaims.Outage
             );
-            RunNotes.Of(device.World).Meet(earlier.Component, gap, SimTime.Zero);
+            RunNotes.Of(device.World).Meet(faster.Component, gap, SimTime.Zero);
         }
 
-        disks._written.Add((device, key, component, value));
+        return seconds >= slowest.Seconds;
     }
+
+    private sealed record Setting(DiskDevice Device, string Key, string Component, double Seconds);
 }

@@ -76,9 +76,9 @@ internal sealed class LongerRun(ILaboratory laboratory, ScenarioSource source, P
             {
                 checks[index] = checks[index].WithValue(longer.Observed, longer.Was) with
                 {
-                    Judgement = longer.WithEvidenceAssumed().Judgement,
+                    Judgement = longer.Judgement,
                     Because = longer.Because,
-                    Objection = longer.Objection,
+                    Objection = longer.HeldOnlyInModel ? Objection.Gap : Objection.None,
                     LongerRun = repeat.Duration,
                 };
             }

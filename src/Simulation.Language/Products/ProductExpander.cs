@@ -196,9 +196,33 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
                 changed.Length == 0
                     ? $"'{name}' has no effect with the other settings of '{product.Model.Name}'"
                     : $"'{name}' has no effect, because '{changed[0].Path}' overrides it",
-                changed.Length == 0 ? $"(simlab explain {name})" : "keep one of them"
+                changed.Length == 0
+                    ? SuggestSwitch(entry, component, product) ?? $"(simlab explain {name})"
+                    : "keep one of them"
             );
     }
+
+    /// <summary>Returns the advice to turn on a flag with which a setting has an effect, or null.</summary>
+    private static string? SuggestSwitch(YamlEntry entry, YamlMap component, NamedProduct product) =>
+        (
+            from flag in product.Model.Settings
+            where flag.Choices is ["true", "false"] && flag.Name != entry.Key.Text
+            let enabled = new YamlEntry(
+                entry.Key with
+                {
+                    Text = flag.Name,
+                },
+                new YamlScalar(entry.Value.Span, "true", IsPlain: true)
+            )
+            let changed = component with
+            {
+                Entries = [.. component.Without(flag.Name).Entries, enabled],
+            }
+            where
+                Differences(product.KeysFor(changed), product.KeysFor(changed.Without(entry.Key.Text)), "")
+                    .Any()
+            select $"it requires '{flag.Name}: true'"
+        ).FirstOrDefault();
 
     /// <summary>Returns whether a choice matters, although other settings have made it the default.</summary>
     private static bool DiffersFromUsualDefault(

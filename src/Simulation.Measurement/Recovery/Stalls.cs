@@ -17,6 +17,9 @@ internal sealed class Stalls(RequestTable table, SimTime[] faults)
     private const int SampleSize = 100;
     private const double FactorBefore = 4;
 
+    /// <summary>How much longer than any recent gap between answers a silence is.</summary>
+    private const int SilenceFactor = 2;
+
     /// <summary>The requests after a stall wait for its backlog, so this factor is small.</summary>
     private const double FactorAfter = 1.25;
 
@@ -39,8 +42,8 @@ internal sealed class Stalls(RequestTable table, SimTime[] faults)
     private List<(SimTime Start, SimTime End)> FindPeriods()
     {
         List<(SimTime Start, SimTime End)> periods = [];
-        PriorityQueue<SimDuration, SimTime> inFlight = new();
-        Queue<SimDuration> recent = [];
+        PriorityQueue<TimedRequest, SimTime> inFlight = new();
+        Queue<TimedRequest> recent = [];
         foreach (
             TimedRequest request in table
                 .InvokedIn(SimTime.Zero, SimTime.MaxValue)
@@ -60,8 +63,7 @@ internal sealed class Stalls(RequestTable table, SimTime[] faults)
                 request.Latency > WaitMax
                 && !(periods is [.., var last] && request.Ended <= last.End)
                 && recent.Count > 0
-                && IsSlowerThan(request, recent, FactorBefore)
-                && IsSlowerThan(request, LatenciesAfter(request), FactorAfter)
+                && IsStalled(request, recent)
             )
             {
                 if (periods is [.., var open] && request.Invoked <= open.End)
@@ -77,11 +79,41 @@ internal sealed class Stalls(RequestTable table, SimTime[] faults)
             // One stall must not hide the next.
             if (!(periods is [.., var latest] && request.Invoked < latest.End))
             {
-                inFlight.Enqueue(request.Latency, request.Ended);
+                inFlight.Enqueue(request, request.Ended);
             }
         }
 
         return periods;
+    }
+
+    /// <summary>In a system that is already slow, a stall adds little to a latency, but no answer arrives.</summary>
+    private bool IsStalled(TimedRequest request, Queue<TimedRequest> recent)
+    {
+        SimDuration usual = recent.Max(one => one.Latency);
+        bool isFarSlower = IsSlowerThan(request, [usual], FactorBefore);
+        return (isFarSlower || request.Latency > usual + WaitMax)
+            && IsSlowerThan(request, LatenciesAfter(request), FactorAfter)
+            && (isFarSlower || SpansSilence(request, recent));
+    }
+
+    private bool SpansSilence(TimedRequest request, Queue<TimedRequest> recent)
+    {
+        SimDuration silence = LongestGap(
+            table
+                .InvokedIn(recent.Min(one => one.Invoked), request.Ended)
+                .Where(one => one.IsAnswered && request.Invoked <= one.Ended && one.Ended <= request.Ended)
+                .Select(one => one.Ended)
+                .Append(request.Invoked)
+        );
+        return recent.Count > 1
+            && silence
+                > SimDuration.Max(WaitMax, LongestGap(recent.Select(one => one.Ended)) * SilenceFactor);
+    }
+
+    private static SimDuration LongestGap(IEnumerable<SimTime> times)
+    {
+        SimTime[] sorted = [.. times.Order()];
+        return sorted.Zip(sorted.Skip(1), (one, next) => next - one).DefaultIfEmpty().Max();
     }
 
     private static bool IsSlowerThan(

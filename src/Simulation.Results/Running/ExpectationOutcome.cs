@@ -29,8 +29,8 @@ public sealed record ExpectationOutcome(
     /// <summary>The verdict, which is the measured one unless there is an objection to it.</summary>
     public Judgement Judgement
     {
-        get => Objection == Objection.None ? field : Judgement.Unknown;
-        init => (field, Objection) = (value, Objection.None);
+        get => Objection == Objection.None || IsAssumed ? field : Judgement.Unknown;
+        init => (field, Objection, IsAssumed) = (value, Objection.None, false);
     } = Judgement;
 
     /// <summary>
@@ -97,7 +97,10 @@ public sealed record ExpectationOutcome(
     /// <summary>Why the measured verdict does not count. Setting <see cref="Judgement"/> clears it.</summary>
     internal Objection Objection { get; init; }
 
-    /// <summary>Whether a pass became unknown because the run met a known gap of the model.</summary>
+    /// <summary>Whether another run has answered the objection.</summary>
+    private bool IsAssumed { get; init; }
+
+    /// <summary>Whether the verdict became unknown because the run met a known gap of the model.</summary>
     internal bool HeldOnlyInModel => Objection == Objection.Gap;
 
     /// <summary>
@@ -139,8 +142,7 @@ public sealed record ExpectationOutcome(
         };
 
     /// <summary>Returns the outcome as it counts if another run has the evidence that it lacks.</summary>
-    internal ExpectationOutcome WithEvidenceAssumed() =>
-        LacksEvidence ? this with { Objection = Objection.None } : this;
+    internal ExpectationOutcome WithEvidenceAssumed() => this with { IsAssumed = LacksEvidence };
 
     /// <summary>Returns the outcome with a measured number, or with a word if there is none.</summary>
     internal ExpectationOutcome WithValue(ObservedValue? value, string otherwise = "") =>

@@ -22,6 +22,9 @@ internal sealed class WorkloadCauses
     /// </summary>
     private const int UsualSamplesMin = 20;
 
+    /// <summary>The least delay that makes a request slow if there are fewer samples.</summary>
+    private static readonly SimDuration RoughExcessMin = 2.Seconds;
+
     /// <summary>A request is slow only if it takes this much longer than usual.</summary>
     private static readonly SimDuration ExcessMin = 10.Milliseconds;
 
@@ -154,10 +157,11 @@ internal sealed class WorkloadCauses
         }
 
         _usualLatency = null;
-        if (usual.Count >= UsualSamplesMin)
+        if (usual.Count > 0)
         {
             SimDuration p99 = usual.Percentile(99);
-            SimDuration threshold = p99 + (p99 > ExcessMin ? p99 : ExcessMin);
+            SimDuration threshold =
+                p99 + SimDuration.Max(p99, usual.Count < UsualSamplesMin ? RoughExcessMin : ExcessMin);
             _slowAfter = threshold < _slowAfter ? threshold : _slowAfter;
         }
     }

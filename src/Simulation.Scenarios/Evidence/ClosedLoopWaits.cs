@@ -1,4 +1,5 @@
 using System.Globalization;
+using Simulation.Kernel.Time;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
@@ -18,6 +19,7 @@ internal static class ClosedLoopWaits
     public static IEnumerable<string> NotesOn(ScenarioCell cell, RunResult run) =>
         from workload in run.Faults.Any(fault => !fault.TouchedNothing) ? run.Workloads : []
         where cell.Workloads.Any(one => one.Name == workload.Name && one.IsClosedLoop)
+        where run.Recoveries.Any(one => one.Workload == workload.Name && one.Time != SimDuration.Zero)
         let whole = workload.Windows[0]
         let failed = (double)(whole.Refused + whole.Lost) / (whole.Succeeded + whole.Refused + whole.Lost)
         let waited = WaitedFraction(workload, whole)

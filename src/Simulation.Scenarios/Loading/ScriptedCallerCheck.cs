@@ -106,31 +106,6 @@ internal static class ScriptedCallerCheck
         }
     }
 
-    private static void CheckDriverKeys(
-        ScenarioCell cell,
-        WorkloadOptions workload,
-        YamlMap written,
-        ProblemList problems
-    )
-    {
-        string? key = workload switch
-        {
-            { Roam.Millionths: > 0 } => "roam",
-            { FailFast: true } => "fail-fast",
-            { Transport: Transport.Datagrams } => "transport",
-            _ => null,
-        };
-        if (key is not null && cell.Components.Any(one => one.Name == workload.Target && one.HasOwnClient))
-        {
-            problems.Error(
-                ProblemCode.DoesNotFit,
-                (written.EntryOf(key)?.Key ?? (YamlNode)written).Span,
-                $"'{key}' has no effect, because a script calls '{workload.Target}' through its own driver",
-                $"remove '{key}', or replace 'run' with 'mix'"
-            );
-        }
-    }
-
     /// <summary>Reports the targets that a script cannot call, or that the workload's function never reaches.</summary>
     public static void CheckTargets(ScenarioCell cell, YamlMap root, ProblemList problems)
     {
@@ -142,7 +117,6 @@ internal static class ScriptedCallerCheck
         )
         {
             SourceSpan span = ((YamlMap)item)["target"]!.Span;
-            CheckDriverKeys(cell, workload, (YamlMap)item, problems);
             if (callable.All(one => one.Name != workload.Target))
             {
                 problems.Error(

@@ -90,6 +90,9 @@ internal sealed class UnusedOptionCheck
             );
         }
 
+        Dictionary<YamlScalar, Problem> crossing = new CrossBlockKeys(cell, written).Find();
+        keys.RemoveAll(one => crossing.ContainsKey(one.Key));
+        keys.AddRange(crossing.Select(one => (one.Key, (Problem?)one.Value)));
         foreach ((YamlScalar key, Problem? warning) in keys)
         {
             _warningByKey[key] = warning is null ? null : _warningByKey.GetValueOrDefault(key, warning);

@@ -65,10 +65,9 @@ internal static class LivenessChecker
         }
 
         bool hasFailed = stuck.Judgement == Judgement.Failed;
-        return WithDelay(whole, stuck.FirstAnswer, heal) with
+        ExpectationOutcome outcome = WithDelay(whole, stuck.FirstAnswer, heal) with
         {
-            Judgement = stuck.LacksEvidence ? Judgement.Held : stuck.Judgement,
-            Objection = stuck.LacksEvidence ? Objection.NoData : Objection.None,
+            Judgement = stuck.Judgement,
             Because =
                 $"All faults healed at {heal}, but no {stuck.Name} succeeded in time, and {stuck.Failures} failed."
                 + (
@@ -79,6 +78,7 @@ internal static class LivenessChecker
                 ),
             At = hasFailed ? deadline : null,
         };
+        return stuck.LacksEvidence ? outcome.WithoutData(outcome.Because) : outcome;
     }
 
     private static ExpectationOutcome CheckAnyOperation(

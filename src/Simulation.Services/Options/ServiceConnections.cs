@@ -47,15 +47,6 @@ internal static class ServiceConnections
             );
         }
 
-        if (options.ForwardSessionTokens && target.Options is ICacheOptions)
-        {
-            return new(
-                "forward-session-tokens",
-                $"'forward-session-tokens' has no effect, because the cache '{target.Name}' keeps its own tokens",
-                "call the store directly for reads that need the client's session"
-            );
-        }
-
         return options.Dependencies.All(target.HasOwnClientByName)
             ? FindUnusedBalancing(options, target.Name)
             : null;

@@ -58,7 +58,7 @@ internal sealed record QuorumOptions : IValidatedOptions
     [Option(
         "Where the coordinator sends a request: to all replicas of the key, using the first responses "
             + "(all), or only to a randomly chosen quorum (quorum). With nearest, writes go to all and reads to the "
-            + "nearest quorum, as in Cassandra: one replica returns the data, the others return a digest, and a "
+            + "nearest quorum, as in Cassandra: one replica returns the data, the others return a digest, and one "
             + "replica that is slower than usual is replaced."
     )]
     public QuorumReach Asks { get; init; } = QuorumReach.All;

@@ -56,6 +56,21 @@ public sealed class StallLawTests
             )
         );
 
+    [SlowTheory, Landing]
+    [InlineData("timeout: {0}s, rate: 20/s")]
+    [InlineData("timeout: {0}s, clients: 20, think: 1s")]
+    public void A_slowdown_does_not_hide_a_pause(string load) =>
+        Assert.InRange(
+            RtoOf(
+                "kind: service, workers: 500, service-time: 3s",
+                load,
+                "for: 8s, inject: pause, service: db",
+                timeout: 30
+            ),
+            5,
+            12
+        );
+
     private static double RtoOf(string component, string load, string fault, int timeout)
     {
         (_, string output, string error) = SeedTests.Run(

@@ -114,6 +114,17 @@ public sealed class TrueScreenTests
         Assert.Contains(cause, error.Unwrapped(), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void An_idle_setting_names_the_switch_that_it_needs() =>
+        Assert.Contains(
+            "'synchronous_mode: true'",
+            Run(
+                $"components: {{db: {{product: patroni, synchronous_mode_strict: true}}}}\nduration: 2s\n{Users}"
+            )
+                .Error.Unwrapped(),
+            StringComparison.Ordinal
+        );
+
     /// <summary>At 20 requests a second, one worker is half busy at 25 ms a request.</summary>
     [Theory]
     [InlineData("service-time: 20ms", 0)]
@@ -131,6 +142,28 @@ public sealed class TrueScreenTests
     [InlineData("failed-write-is-read", @"failed writes that took effect +[1-9]")]
     public void The_screen_has_the_answer(string name, string answer) =>
         Assert.Matches(answer, Run(Rule(name), "--seed=1").Output);
+
+    [SlowTheory, Landing]
+    [InlineData(
+        "rate: 20/s",
+        "for: 15s, inject: crash, service: db}, {at: 10s, for: 25s, inject: slow-service, service: api, add: 2s",
+        @"Why\s+From 5s[^.]*(\.\d[^.]*)* db "
+    )]
+    [InlineData("rate: 2/s, timeout: 30s", "for: 10s, inject: pause, service: db", @"Why\s+From ")]
+    public void Why_starts_with_the_first_cause(string load, string faults, string why) =>
+        Assert.Matches(
+            why,
+            Run(
+                $$"""
+                seed: 1
+                duration: 45s
+                components: {api: {kind: service, calls: [db], workers: 100}, db: {kind: database} }
+                workload: [{name: users, target: api, {{load}} }]
+                faults: [{at: 5s, {{faults}} }]
+                """
+            )
+                .Output.Unwrapped()
+        );
 
     [SlowFact]
     public void A_lost_balancer_is_the_bottleneck() =>

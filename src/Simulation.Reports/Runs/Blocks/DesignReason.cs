@@ -35,7 +35,12 @@ internal sealed record DesignReason(IReadOnlyList<Design> Designs, string[] Sent
                     failure is null || one is { Topic: Topic.WrongData, IsMinor: false }
                 )
             where main is not null
-            let sentences = SentencesOf(main, all)
+            let sentences = SentencesOf(
+                main,
+                all,
+                main.Chain
+                    ?? (failure is null ? null : CausesView.ChainBehind(failure.Run, failure.Expectation))
+            )
             let moment = ofFailure is null ? (main.Run, main.At) : (failure.Run, failure.Expectation.At)
             group (design, moment, sentences) by string.Join(' ', sentences) into same
             select new DesignReason([.. same.Select(one => one.design)], same.First().sentences)
@@ -65,10 +70,24 @@ internal sealed record DesignReason(IReadOnlyList<Design> Designs, string[] Sent
             : Array.Find(explanations, one => one.Concerns(check));
     }
 
-    /// <summary>Returns the main sentence, and then another harm, or else what brought the first one about.</summary>
-    private static string[] SentencesOf(Explanation main, Explanation[] all)
+    /// <summary>
+    /// Returns the main sentence, and then another harm, or else what brought the first one about. If the requests were
+    /// already failing when its fault struck, the first cause precedes it.
+    /// </summary>
+    private static string[] SentencesOf(Explanation main, Explanation[] all, CauseChain? chain)
     {
         Explanation[] others = Array.FindAll(all, one => !one.IsMinor && one.Topic != main.Topic);
+        Explanation? first = all.Where(one =>
+                one is { Topic: Topic.FailedRequests, IsMinor: false, Chain: { Fault: { } fault } earlier }
+                && fault.Start < chain?.Fault?.Start
+                && earlier.Causes.Any(cause => cause.Last >= chain.Fault.Start)
+            )
+            .MinBy(one => one.Chain!.Fault!.Start);
+        if (first is not null && Array.TrueForAll(others, one => one.Topic > Topic.FailedRequests))
+        {
+            return [first.Sentences[0], main.Sentences[0]];
+        }
+
         IEnumerable<string> candidates = others
             .Where(one => one.Topic <= Topic.FailedRequests)
             .Select(one => one.Sentences[0])

@@ -64,11 +64,9 @@ public sealed class SharedLimitTests
     [Theory]
     [InlineData("fsync: 20ms", false)]
     [InlineData("rate: 1MB/s", false)]
-    [InlineData("fsync: 5ms", true)]
-    public void Latency_is_unknown_if_components_write_different_values_for_one_disk(
-        string other,
-        bool differs
-    )
+    [InlineData("fsync: 5ms", false)]
+    [InlineData("fsync: 50ms", true)]
+    public void A_failure_is_unknown_if_another_component_slows_the_disk(string other, bool differs)
     {
         string scenario = LabScenario.Text(
             $$"""
@@ -76,13 +74,13 @@ public sealed class SharedLimitTests
               db: {product: patroni, disk: {fsync: 20ms} }
               idle: {kind: message-broker, disk: { {{other}} } }
             {{Writes}}
-            expect: [{that: p50(latency) < 1s}]
+            expect: [{that: p50(latency) < 10ms}]
             """
         );
 
         RunResult run = TestScenario.RunWithNamedModels(TestScenario.Load(scenario).Single());
 
-        Assert.Equal(differs ? Judgement.Unknown : Judgement.Held, run.Expectations[0].Judgement);
+        Assert.Equal(differs ? Judgement.Unknown : Judgement.Failed, run.Expectations[0].Judgement);
     }
 
     private static void Check(string blocks) =>
