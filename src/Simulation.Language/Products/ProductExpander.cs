@@ -206,7 +206,7 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
     private static string? SuggestSwitch(YamlEntry entry, YamlMap component, NamedProduct product) =>
         (
             from flag in product.Model.Settings
-            where flag.Choices is ["true", "false"] && flag.Name != entry.Key.Text
+            where flag.Choices.Contains("true", StringComparer.Ordinal) && flag.Name != entry.Key.Text
             let enabled = new YamlEntry(
                 entry.Key with
                 {

@@ -182,7 +182,6 @@ internal sealed class RecoveryMeasurer(RunFacts facts, IReadOnlyList<WorkloadOut
                 new(requests, record.UsualLatencyOf(requests: true), record.End, applied)
                 {
                     OnsetOf = record.Requests.OnsetOf,
-                    IsClosedLoop = facts.Loads.GetValueOrDefault(record.History.Name)?.IsClosedLoop == true,
                 }
             );
         }

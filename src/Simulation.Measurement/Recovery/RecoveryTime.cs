@@ -50,9 +50,6 @@ internal sealed class RecoveryTime(
     /// <summary>Returns the start of a fault, or of an earlier request that it ended. By default, the former.</summary>
     public Func<SimTime, SimTime> OnsetOf { get; init; } = start => start;
 
-    /// <summary>Whether a stalled client sends nothing, so that only its response shows the end of an outage.</summary>
-    public bool IsClosedLoop { get; init; }
-
     /// <summary>
     /// Returns the time of the first response after a fault's last outage, or of the last response to a client that had
     /// to wait. Returns the fault's start if there was no outage, and null if it lasted to the end of the run.
@@ -65,7 +62,11 @@ internal sealed class RecoveryTime(
         }
 
         restored = fault.Start;
-        SimTime? start = OutageStart(fault, OnsetOf(fault.Start), isFirst: true);
+        SimTime? start = OutageStart(
+            fault,
+            OnsetOf(fault.Start).NotAfter(_stalls.OnsetOf(fault.Start)),
+            isFirst: true
+        );
         while (start is not null)
         {
             restored = OutageEnd(start.Value)?.NotBefore(fault.Start);
@@ -265,7 +266,7 @@ internal sealed class RecoveryTime(
             if (IsServed(candidate) && quiet.IsHealthy && sustained.IsHealthy)
             {
                 return FirstServedAt([.. table.InvokedIn(since, quietEnd)], since)
-                    ?.NotBefore(IsClosedLoop ? _stalls.LastEndOf(start, since) : start);
+                    ?.NotBefore(_stalls.LastEndOf(start, since));
             }
 
             quiet.Remove(candidate);

@@ -14,6 +14,9 @@ internal sealed class Stalls(RequestTable table, SimTime[] faults)
     /// <summary>The longest wait that is never an outage.</summary>
     private static readonly SimDuration WaitMax = 2.Seconds;
 
+    /// <summary>The default timeout. Once a stall has begun, requests that wait longer prolong it.</summary>
+    private static readonly SimDuration WaitInStallMax = 1.Seconds;
+
     private const int SampleSize = 100;
     private const double FactorBefore = 4;
 
@@ -28,7 +31,7 @@ internal sealed class Stalls(RequestTable table, SimTime[] faults)
 
     /// <summary>Returns whether a request was answered without waiting for the end of a stall.</summary>
     public bool IsServed(TimedRequest request) =>
-        request.IsAnswered && (request.Latency <= WaitMax || !IsInStall(request.Invoked));
+        request.IsAnswered && (request.Latency <= WaitInStallMax || !IsInStall(request.Invoked));
 
     /// <summary>Returns when the last stall ended that began in a period, or the period's start if none did.</summary>
     public SimTime LastEndOf(SimTime start, SimTime end) =>
@@ -37,6 +40,18 @@ internal sealed class Stalls(RequestTable table, SimTime[] faults)
             .Select(one => one.End)
             .LastOrDefault(start);
 
+    /// <summary>
+    /// Returns the start of a fault, or of the stalled request that it caught. A closed loop may send no other.
+    /// </summary>
+    public SimTime OnsetOf(SimTime fault) =>
+        Periods
+            .Where(one => one.Start < fault && fault + WaitMax < one.End)
+            .Where(one =>
+                !faults.Any(other => other < fault && other < one.End && one.Start < other + WaitMax)
+            )
+            .Select(one => one.Start)
+            .FirstOrDefault(fault);
+
     private bool IsInStall(SimTime sent) => Periods.Exists(one => one.Start <= sent && sent < one.End);
 
     private List<(SimTime Start, SimTime End)> FindPeriods()
@@ -44,6 +59,7 @@ internal sealed class Stalls(RequestTable table, SimTime[] faults)
         List<(SimTime Start, SimTime End)> periods = [];
         PriorityQueue<TimedRequest, SimTime> inFlight = new();
         Queue<TimedRequest> recent = [];
+        SimDuration beforeStall = SimDuration.Zero;
         foreach (
             TimedRequest request in table
                 .InvokedIn(SimTime.Zero, SimTime.MaxValue)
@@ -59,20 +75,20 @@ internal sealed class Stalls(RequestTable table, SimTime[] faults)
                 }
             }
 
-            if (
-                request.Latency > WaitMax
-                && !(periods is [.., var last] && request.Ended <= last.End)
-                && recent.Count > 0
-                && IsStalled(request, recent)
-            )
+            if (request.Latency > WaitInStallMax && !(periods is [.., var last] && request.Ended <= last.End))
             {
-                if (periods is [.., var open] && request.Invoked <= open.End)
+                if (
+                    periods is [.., var open]
+                    && request.Invoked <= open.End + WaitMax
+                    && (IsSlowerThan(request, [beforeStall], FactorBefore) || IsStalled(request, recent))
+                )
                 {
                     periods[^1] = (open.Start, request.Ended);
                 }
-                else
+                else if (recent.Count > 0 && IsStalled(request, recent))
                 {
                     periods.Add((request.Invoked, request.Ended));
+                    beforeStall = recent.Max(one => one.Latency);
                 }
             }
 
@@ -91,7 +107,8 @@ internal sealed class Stalls(RequestTable table, SimTime[] faults)
     {
         SimDuration usual = recent.Max(one => one.Latency);
         bool isFarSlower = IsSlowerThan(request, [usual], FactorBefore);
-        return (isFarSlower || request.Latency > usual + WaitMax)
+        return request.Latency > WaitMax
+            && (isFarSlower || request.Latency > usual + WaitMax)
             && IsSlowerThan(request, LatenciesAfter(request), FactorAfter)
             && (isFarSlower || SpansSilence(request, recent));
     }

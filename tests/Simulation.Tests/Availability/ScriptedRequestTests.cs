@@ -61,7 +61,8 @@ public sealed class ScriptedRequestTests
 
     [SlowTheory]
     [InlineData(Reads + Write, "rate: 12/s", 3)]
-    [InlineData(Retries, "rate: 12/s", 3)]
+    // The last client that the outage of 3 s hits waits for another 5 s.
+    [InlineData(Retries, "rate: 12/s", 7)]
     [InlineData($"for (;;) try {{ {Reads}{Write} return; }} catch {{ await sleep(50); }}", "think: 50ms", 3)]
     [InlineData("await sleep(5000); " + Write, "rate: 12/s", 3)]
     [InlineData(Write + " await sleep(5000);", "rate: 12/s", 3)]

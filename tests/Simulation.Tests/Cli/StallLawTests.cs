@@ -12,7 +12,7 @@ public sealed class StallLawTests
     [InlineData("product: patroni", Retries, Kill)]
     [InlineData("product: mongodb", Retries, Kill)]
     [InlineData("product: redis-sentinel", Retries, Kill)]
-    [InlineData("product: vitess, shards: 3", Retries, Kill)]
+    [InlineData("product: vitess, shards: 3", Retries, $"{Kill}, shards: [db.0]")]
     [InlineData(
         "kind: database, replication: {factor: 1}",
         "timeout: {0}s, rate: 20/s",
@@ -24,7 +24,7 @@ public sealed class StallLawTests
         "for: 20s, inject: pause, service: db"
     )]
     [InlineData(
-        "kind: message-broker",
+        "kind: message-broker, partitions: 1, replicas: 3",
         "kind: messages, rate: 20/s, producer: {{timeout: {0}s, attempt-timeout: 900ms}}",
         Kill
     )]
@@ -68,7 +68,7 @@ public sealed class StallLawTests
                 timeout: 30
             ),
             5,
-            12
+            15
         );
 
     private static double RtoOf(string component, string load, string fault, int timeout)

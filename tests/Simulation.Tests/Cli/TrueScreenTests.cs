@@ -100,14 +100,14 @@ public sealed class TrueScreenTests
     )]
     [InlineData(
         "workload: [{name: users, target: jobs, run: send, rate: 1/s, fail-fast: true}]\n"
-            + "script: \"export async function send() { await jobs.send('k', 1); }\"",
+            + "script: \"export async function send() { await jobs.publish('k', 1); }\"",
         "through its own driver",
         ", jobs: {kind: message-broker}"
     )]
     public void A_key_that_another_block_makes_idle_is_refused(string blocks, string cause, string more = "")
     {
         (int exit, _, string error) = Run(
-            $"duration: 2s\ncomponents: {{db: {{kind: kv-store}}{more}}}\n{blocks}"
+            $"duration: 2s\ncomponents: {{db: {{kind: kv-store, protocol: raft}}{more}}}\n{blocks}"
         );
 
         Assert.Equal(65, exit);
@@ -147,7 +147,7 @@ public sealed class TrueScreenTests
     [InlineData(
         "rate: 20/s",
         "for: 15s, inject: crash, service: db}, {at: 10s, for: 25s, inject: slow-service, service: api, add: 2s",
-        @"Why\s+From 5s[^.]*(\.\d[^.]*)* db "
+        @"Why From 5.*?because db had replicas down\. From 1"
     )]
     [InlineData("rate: 2/s, timeout: 30s", "for: 10s, inject: pause, service: db", @"Why\s+From ")]
     public void Why_starts_with_the_first_cause(string load, string faults, string why) =>

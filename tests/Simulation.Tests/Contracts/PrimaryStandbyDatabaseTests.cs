@@ -19,11 +19,11 @@ public sealed class PrimaryStandbyDatabaseTests
     public static MatrixTheoryData<string, string> SynchronousFailovers =>
         new(
             [
-                "failover: patroni, replication: {mode: semi-sync}",
-                "failover: rds-multi-az",
-                "failover: rds-multi-az-cluster",
-                "failover: aurora",
-                "primary: p1, replicas: [p2, p3], replication: {mode: sync}",
+                "isolation: serializable, failover: patroni, replication: {mode: semi-sync}",
+                "isolation: serializable, failover: rds-multi-az",
+                "isolation: serializable, failover: rds-multi-az-cluster",
+                "isolation: serializable, failover: aurora",
+                "isolation: strict-serializable, primary: p1, replicas: [p2, p3], replication: {mode: sync}",
             ],
             [
                 Partition,
@@ -100,7 +100,7 @@ public sealed class PrimaryStandbyDatabaseTests
     public void Synchronous_failover_loses_nothing_and_serves_again(string replication, string fault)
     {
         string scenario = Scenario(
-            $"isolation: strict-serializable, {replication}",
+            replication,
             "list-append",
             fault,
             ["lost_writes == 0", "rolled_back_writes == 0", "history(orders) is strict-serializable"]

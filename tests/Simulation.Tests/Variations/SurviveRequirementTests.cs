@@ -12,11 +12,10 @@ public sealed class SurviveRequirementTests
     {
         SurviveResult result = Search("window-with-outage");
 
-        Assert.Equal((1, 0), (result.Exit, result.Layouts.Length));
+        Assert.Contains("synchronous_mode", $"{Assert.Single(result.Layouts)}", StringComparison.Ordinal);
         Assert.Empty(result.Report.GetProperty("left_out").EnumerateArray());
         JsonElement loss = result.Report.GetProperty("why_not").EnumerateArray().Last();
         Assert.Contains("cut off and then lost: lost_writes == 0", $"{loss.GetProperty("reason")}");
-        Assert.Matches("FAIL +lost_writes == 0", result.Repeat(loss).Output);
     }
 
     [SlowFact]

@@ -266,7 +266,6 @@ internal static class RequestSentences
                 ? Prose.Sentence($"{load}; the retries are those of the mesh at {retries.Component}")
             : Prose.Sentence(load),
             chain?.Restarts is { } restarts ? Prose.Sentence(restarts) : null,
-            cause.HealthCheck is { } check ? $"{check}." : null,
             chain?.Inaction is { IsBlocked: true } inaction && !IsOutlasted(inaction, mechanisms, effect)
                 ? $"{inaction.Action} {CausesView.When(inaction.First, inaction.Last)}, because {inaction.Reason}."
                 : null,
@@ -274,6 +273,14 @@ internal static class RequestSentences
             // A queue outlasts what started it.
             MechanismView.Explain(mechanisms, cause.QueueOwner is null ? effect : null),
         ];
-        return sentences.OfType<string>().Take(1);
+
+        // The other sentence says why the site failed, and the health check why its clients stayed.
+        return (sentences.OfType<string>().FirstOrDefault(), cause.HealthCheck) switch
+        {
+            (null, null) => [],
+            (null, var check) => [$"{check}."],
+            (var first, null) => [first],
+            var (first, check) => [$"{first.TrimEnd('.')}; {check}."],
+        };
     }
 }

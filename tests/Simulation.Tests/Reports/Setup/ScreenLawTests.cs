@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Runs.Blocks;
 using Simulation.Reports.Setup;
-using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 using Simulation.Tests.Composition.Laws.Physics;
@@ -102,13 +101,16 @@ public sealed class ScreenLawTests
             )[0]
         );
 
-        CauseOutcome[] both = Array.FindAll([.. run.Causes], one =>
-            one.Description.ToString().Contains("could reach 2 of 5", StringComparison.Ordinal)
-        );
-        Assert.Contains(run.Causes, one =>
-            one.Description.ToString().Contains("could reach 1 of 5", StringComparison.Ordinal)
-        );
-        Assert.All(both, one => Assert.False(one.First.TotalSeconds is > 26 and < 34, one.ToString()));
+        int FailedWhileReaching(int replicas) =>
+            run
+                .Causes.Where(one =>
+                    one.Condition?.Text.Contains($"reach {replicas} of 5", StringComparison.Ordinal) == true
+                )
+                .Sum(one => one.Failed);
+
+        // The clients send 20 requests a second: for 10 s with one replica, and for 25 s with two.
+        Assert.InRange(FailedWhileReaching(1), 150, 250);
+        Assert.InRange(FailedWhileReaching(2), 430, 570);
     }
 
     private static FaultWitness Watch(string subject, string fault) =>

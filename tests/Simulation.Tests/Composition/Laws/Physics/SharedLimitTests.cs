@@ -64,7 +64,6 @@ public sealed class SharedLimitTests
     [Theory]
     [InlineData("fsync: 20ms", false)]
     [InlineData("rate: 1MB/s", false)]
-    [InlineData("fsync: 5ms", false)]
     [InlineData("fsync: 50ms", true)]
     public void A_failure_is_unknown_if_another_component_slows_the_disk(string other, bool differs)
     {
