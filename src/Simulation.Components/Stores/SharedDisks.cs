@@ -32,7 +32,8 @@ internal sealed class SharedDisks
         foreach (Setting faster in same.Where(one => one.Seconds < slowest.Seconds))
         {
             GapCondition gap = GapCondition.Reported(
-                $"'{faster.Component}' shares a node with '{slowest.Component}', so its disk has the slower 'disk.{key}'.",
+                $"'{faster.Component}' shares a node with '{slowest.Component}', "
+                    + $"so its disk has the slower 'disk.{key}'.",
                 "Write one value, or separate them with 'runs-on'",
                 GapClaims.Outage
             );

@@ -158,7 +158,7 @@ public sealed class ScenarioLoader
         );
     }
 
-    /// <summary>Returns the parameters with their overrides, and the overrides of parameters and of other keys.</summary>
+    /// <summary>Returns the final parameters, and the overrides of parameters and of other keys.</summary>
     private (IReadOnlyList<Parameter> Parameters, string[] Sets, Change[] Changes) ReadOverrides(YamlMap map)
     {
         Parameter[] declared =
@@ -323,13 +323,8 @@ public sealed class ScenarioLoader
             Programs = programs.Programs,
             Stages = new(map, written, expanded) { Parameters = resolved },
         };
-        return WithSources(
-            bound,
-            plain,
-            _unusedOptions.Add(bound, plain, products.WarningBySetting),
-            settings,
-            script
-        );
+        HashSet<YamlScalar> idleKeys = _unusedOptions.Add(bound, plain, products.WarningBySetting);
+        return WithSources(bound, plain, idleKeys, settings, script);
     }
 
     /// <summary>Only a real run uses <c>real</c>, and only a script can use a parameter that no value names.</summary>
