@@ -299,7 +299,7 @@ public sealed class FirstScreenTests
         Assert.Equal(expected, ObservedConsistency.Common(ParseObserved(seeds)).ToString());
 
     [Theory]
-    [InlineData("causal + consistent-prefix / pram", "causal / pram")]
+    [InlineData("causal + consistent-prefix / pram", "causal / writer order (pram)")]
     [InlineData("causal + consistent-prefix / causal", "causal + consistent-prefix / causal")]
     public void Shorter_names_never_hide_a_difference_between_designs(string designs, string expected) =>
         Assert.Equal(expected, string.Join(" / ", ObservedConsistency.Shorten(ParseObserved(designs))));
