@@ -19,7 +19,8 @@ internal static class ClosedLoopWaits
     public static IEnumerable<string> NotesOn(ScenarioCell cell, RunResult run) =>
         from workload in run.Faults.Any(fault => !fault.TouchedNothing) ? run.Workloads : []
         where cell.Workloads.Any(one => one.Name == workload.Name && one.IsClosedLoop)
-        where run.Recoveries.Any(one => one.Workload == workload.Name && one.Time != SimDuration.Zero)
+        let recoveries = run.Recoveries.Where(one => one.Workload == workload.Name).ToList()
+        where recoveries is [] || recoveries.Exists(one => one.Time != SimDuration.Zero)
         let whole = workload.Windows[0]
         let failed = (double)(whole.Refused + whole.Lost) / (whole.Succeeded + whole.Refused + whole.Lost)
         let waited = WaitedFraction(workload, whole)

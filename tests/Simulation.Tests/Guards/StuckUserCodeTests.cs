@@ -56,7 +56,7 @@ public sealed class StuckUserCodeTests : IDisposable
         await _site.TerminateWhenStuckAsync(simlab);
         (int exit, string output) = await Site.FinishAsync(simlab);
 
-        Assert.Contains("only 1 of 2 planned runs finished", output, StringComparison.Ordinal);
+        Assert.Contains("only 1 of 10 planned runs finished", output, StringComparison.Ordinal);
         Assert.Equal(130, exit);
         Assert.True(File.Exists(_site.PathOf("results/guarded/latest/result.json")));
         Assert.Empty(

@@ -2,7 +2,8 @@ namespace Simulation.Tests.Composition.Laws;
 
 /// <summary>
 /// Computes the RTO as the topic <c>recovery</c> defines it, for runs that are shorter than a minute. It does not
-/// divide failures between faults that overlap, or that start within 5 s of each other.
+/// divide failures between faults that overlap, or that start within 5 s of each other. It leaves stalls to
+/// <c>StallLawTests</c>, so it has no answer if a reply took over 2 s.
 /// </summary>
 /// <param name="scenario">The scenario that ran.</param>
 /// <param name="requests">The requests of one workload, in the order in which they were sent.</param>
@@ -27,6 +28,9 @@ internal sealed class RecoveryOracle(
             .Where(period => period.Start < scenario.Duration),
     ];
 
+    private bool MayHaveStalled =>
+        requests.Exists(one => one.IsSuccess && one.Ended - one.Sent > 2 * Period.Second);
+
     /// <summary>Returns the worst RTO of a window's faults, or null if the oracle cannot determine it.</summary>
     public static Reading? WorstIn(MetricWindow window, MetricScenario scenario, RecoveryOracle[] workloads)
     {
@@ -47,7 +51,12 @@ internal sealed class RecoveryOracle(
                 continue;
             }
 
-            Reading?[] times = [.. workloads.Select(workload => workload.RecoveryTime(fault))];
+            Reading?[] times =
+            [
+                .. workloads.Select(workload =>
+                    workload.MayHaveStalled ? null : workload.RecoveryTime(fault)
+                ),
+            ];
             if (times.Contains(null))
             {
                 return null;
