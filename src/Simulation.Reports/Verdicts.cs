@@ -8,7 +8,7 @@ public static class Verdicts
 {
     /// <summary>
     /// Returns the exit code for a set of runs. Non-determinism takes precedence over a failure, and a
-    /// failure over an unknown verdict. Warnings are ignored. Runs that differ only in their seed are judged together.
+    /// failure over an unknown verdict. Warnings are ignored. Runs that differ only in their seed share one verdict.
     /// </summary>
     public static ExitCode Exit(IReadOnlyList<RunResult> runs)
     {

@@ -38,7 +38,7 @@ internal sealed class RunCommand : Command
     private readonly Option<ulong?> _seed = CommonOptions.SeedOption();
     private readonly SeedsFlag _seeds = new(
         "Run and store the seeds A to B, or N consecutive seeds that start at --seed or the scenario's seed. "
-            + $"Without any seed, {SeedSeries.DefaultCount} are judged and one is stored."
+            + $"Without any seed, {SeedSeries.DefaultCount} are run and one is stored."
     );
     private readonly ScenarioFlags _scenario = new();
     private readonly SwarmFlags _swarm = new();

@@ -39,7 +39,7 @@ internal static class ScenarioTemplate
     {
         string Beside(string file) => Path.Combine(Path.GetDirectoryName(path) ?? "", file);
 
-        // Without a seed, the copy is judged under several.
+        // Without a seed, the copy runs with several.
         string text = string.Join(
             '\n',
             ReadTemplate(name).Split('\n').Where(line => !line.StartsWith("seed:", StringComparison.Ordinal))

@@ -256,7 +256,7 @@ internal sealed class DesignRuns
         ];
     }
 
-    /// <summary>Judges an RTO as <c>run</c> does, which would otherwise fail an answer.</summary>
+    /// <summary>Checks an RTO as <c>run</c> does, which would otherwise fail an answer.</summary>
     private RunWishes WishesFor(PlannedRun run, RunWishes options, bool hasHeadlines) =>
         options with
         {

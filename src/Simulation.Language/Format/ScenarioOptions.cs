@@ -41,7 +41,7 @@ public sealed record ScenarioOptions : IValidatedOptions
     [Option("Keywords for finding the scenario.")]
     public IReadOnlyList<string> Tags { get; init; } = [];
 
-    [Option("The seed that determines every random choice. Without it, 'run' judges five seeds.", Min = "0")]
+    [Option("The seed that determines every random choice. Without it, 'run' checks five seeds.", Min = "0")]
     public long Seed { get; init; } = 1;
 
     [Option("The duration of the run, in simulated time.", Max = "365d")]

@@ -140,7 +140,7 @@ public sealed class ScenarioLoader
                 ? []
                 :
                 [
-                    .. _unusedOptions.Judge(_options, isChanged ? asWritten : null, isWholeMatrix),
+                    .. _unusedOptions.Check(_options, isChanged ? asWritten : null, isWholeMatrix),
                     .. isWholeMatrix
                         ? _unusedComponents.Warnings.Concat(isPart ? [] : _unusedScripts.Problems)
                         : [],

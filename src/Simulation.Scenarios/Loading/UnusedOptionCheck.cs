@@ -22,7 +22,7 @@ internal sealed class UnusedOptionCheck
     /// <param name="options">The load options.</param>
     /// <param name="asWritten">The scenario without its overrides, or null if it has none.</param>
     /// <param name="isWholeMatrix">Whether all cells were added.</param>
-    public IEnumerable<Problem> Judge(LoadOptions options, Lazy<LoadResult>? asWritten, bool isWholeMatrix)
+    public IEnumerable<Problem> Check(LoadOptions options, Lazy<LoadResult>? asWritten, bool isWholeMatrix)
     {
         bool IsRefused(SourceSpan key) =>
             !(key.IsOutside || options.IsDerived || options.IsStored || _selectable.Contains(key))

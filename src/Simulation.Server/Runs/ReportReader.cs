@@ -90,8 +90,8 @@ internal static class ReportReader
                             (
                                 design.Key,
                                 // Other seeds may have no stored run, and one seed suffices for some expectations.
-                                root.TryGetProperty("designs", out JsonElement judged)
-                                    ? (ExitCode)judged[index].GetProperty("exit").GetInt32()
+                                root.TryGetProperty("designs", out JsonElement totals)
+                                    ? (ExitCode)totals[index].GetProperty("exit").GetInt32()
                                     : WorstOf(design.Select(run => run.Exit))
                             )
                     ),

@@ -5,7 +5,7 @@ namespace Simulation.Stores.Quorum;
 /// <summary>The 99th percentile of a coordinator's recent reads, after which it asks a further replica.</summary>
 /// <remarks>
 /// Source: <c>updateSpeculationThreshold</c> in Cassandra's ColumnFamilyStore. A run starts in a cluster that has
-/// already learned its threshold, so twice the slowest reply stands in for it until the first update.
+/// already learned its threshold, so the wait is twice the slowest reply until the first update.
 /// </remarks>
 internal sealed class SpeculationThreshold
 {
