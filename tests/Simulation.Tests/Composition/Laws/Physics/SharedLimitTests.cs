@@ -62,6 +62,7 @@ public sealed class SharedLimitTests
     }
 
     [Theory]
+    [InlineData("fsync: 5ms", false)]
     [InlineData("fsync: 20ms", false)]
     [InlineData("rate: 1MB/s", false)]
     [InlineData("fsync: 50ms", true)]
