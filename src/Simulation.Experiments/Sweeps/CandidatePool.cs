@@ -34,6 +34,7 @@ internal sealed record Tried(FailureSignature? Signature, int Faults, int? Opera
                 IsCancelled = isCancelled,
                 SkipsRepeat = onResult is null,
                 RecordsCauses = onResult is not null,
+                Recovery = RecoveryChecks.All,
             };
             if (run.Run(options) is not { } result)
             {
