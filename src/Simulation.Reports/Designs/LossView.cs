@@ -52,7 +52,13 @@ internal sealed record LossView(string Metric, string Label, string ShortLabel, 
             views,
             SplitOf,
             (view, count) => view with { LostWrites = count },
-            view => Cell.BadIf(view.LostWrites > 0, view.LostCount)
+            view =>
+                RealBound.LostWrites.Qualify(
+                    Cell.BadIf(view.LostWrites > 0, view.LostCount),
+                    view is { CanLoseWrites: true, AreAllLossesKnown: true } ? view.LostWrites : null,
+                    view.Design,
+                    view.Workload
+                )
         );
 
     /// <summary>Returns the columns for the writes that a fault lost.</summary>
@@ -63,7 +69,13 @@ internal sealed record LossView(string Metric, string Label, string ShortLabel, 
             views,
             view => view.Worst.LossSplit,
             (view, count) => view with { Worst = view.Worst with { LostWrites = count } },
-            view => Cell.BadIf(view.Worst.LostWrites > 0, view.LostText)
+            view =>
+                RealBound.LostWrites.Qualify(
+                    Cell.BadIf(view.Worst.LostWrites > 0, view.LostText),
+                    view.Worst.AreAllLossesKnown ? view.Worst.LostWrites : null,
+                    view.Design,
+                    view.Workload
+                )
         );
 
     /// <summary>Returns a function that lists a run's headlines, with the kinds in place of each total.</summary>

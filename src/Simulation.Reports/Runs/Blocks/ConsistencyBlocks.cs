@@ -35,6 +35,15 @@ internal static class ConsistencyBlocks
     public static Cell DivergentKeys(ClientView view) =>
         view.DivergentKeys is { } count ? Cell.BadIf(count > 0, Figures.Count(count)) : Figures.Nothing;
 
+    /// <summary>Returns the fraction of reads that were stale.</summary>
+    public static Cell StaleReads(ClientView view, Tone tone) =>
+        RealBound.StaleReads.Qualify(
+            new(view.StaleShare, tone),
+            view is { IsKept: true, Whole: { Reads: > 0 } whole } ? whole.StaleReads : null,
+            view.Design,
+            view.Workload
+        );
+
     private static BlockGroup? Observed(List<ClientView> views)
     {
         bool isChecked = views.Exists(view => view.IsJudged);
@@ -56,7 +65,7 @@ internal static class ConsistencyBlocks
             Column
                 .Text("violates next level", views, view => string.Join(", ", view.Anomalies))
                 .If(isChecked),
-            Column.Numbers("stale reads", views, view => view.StaleShare),
+            Column.Numbers("stale reads", views, view => StaleReads(view, Tone.Plain)),
             .. LossView.ColumnsOf(views).Select(loss => Column.Numbers(loss.Heading, views, loss.Cell)),
             Column
                 .Numbers("divergent keys", views, DivergentKeys)

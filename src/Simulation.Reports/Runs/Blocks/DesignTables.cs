@@ -68,10 +68,22 @@ internal static class DesignTables
             new ReportTable([
                 Design.NameColumn(views.Select(view => view.Design)),
                 Grouped("data", "RPO", view =>
-                    Verdict(view.Worst.LostWrites == 0, Figures.Length(view.Worst.Point))
+                    RealBound.Rpo.Qualify(
+                        Verdict(view.Worst.LostWrites == 0, Figures.Length(view.Worst.Point)),
+                        view.Worst.Point?.Nanoseconds,
+                        view.Design,
+                        view.Workload
+                    )
                 ),
                 .. LossView.ColumnsOf(views).Select(loss => Grouped("data", loss.Heading, loss.Cell)),
-                Grouped("time", "RTO", view => Cell.BadIf(view.IsNever, view.TimeText)),
+                Grouped("time", "RTO", view =>
+                    RealBound.Rto.Qualify(
+                        Cell.BadIf(view.IsNever, view.TimeText),
+                        view.Worst.Time?.Nanoseconds,
+                        view.Design,
+                        view.Workload
+                    )
+                ),
                 .. RecoveryView
                     .Phases(views)
                     .Select(name =>

@@ -1,3 +1,4 @@
+using Simulation.Kernel.Time;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Traces;
@@ -91,15 +92,16 @@ internal static class RequestBlocks
             };
         return
         [
-            Number("p50", _ => true, view => Figures.Length(view.Whole?.LatencyP50)),
-            Number("p99", _ => true, view => Figures.Length(view.Whole?.LatencyP99)),
+            Number("p50", _ => true, view => LatencyOf(view, view.Whole?.LatencyP50)),
+            Number("p99", _ => true, view => LatencyOf(view, view.Whole?.LatencyP99)),
             Number(
                 "stale\nreads",
                 view => view.StaleShare != Figures.Nothing,
-                view => new Cell(
-                    view.StaleShare,
-                    view.Whole is { StaleReads: > 0 } ? Tone.Doubtful : Tone.Plain
-                )
+                view =>
+                    ConsistencyBlocks.StaleReads(
+                        view,
+                        view.Whole is { StaleReads: > 0 } ? Tone.Doubtful : Tone.Plain
+                    )
             ),
             .. LossView
                 .ColumnsOf(views)
@@ -137,7 +139,7 @@ internal static class RequestBlocks
                     : isWhole ? window
                     : $"during\n{window}",
                 views,
-                view => AvailabilityIn(view.Window(window), region)
+                view => AvailabilityIn(view, view.Window(window), region)
             ) with
             {
                 Group = regions.Length == 1 || isWhole ? "availability" : $"availability during {window}",
@@ -147,13 +149,22 @@ internal static class RequestBlocks
         );
     }
 
-    private static Cell AvailabilityIn(WindowOutcome? window, string region) =>
+    private static Cell LatencyOf(ClientView view, SimDuration? latency) =>
+        RealBound.Latency.Qualify(Figures.Length(latency), latency?.Nanoseconds, view.Design, view.Workload);
+
+    private static Cell AvailabilityIn(ClientView view, WindowOutcome? window, string region) =>
         window?.Regions.FirstOrDefault(each => each.Region == region) is { Invoked: > 0 } share
-            ? new Cell(
-                Figures.Share(share.Succeeded, share.Invoked),
-                share.Succeeded * 100L >= share.Invoked * 99L ? Tone.Good
-                    : share.Succeeded * 2L >= share.Invoked ? Tone.Doubtful
-                    : Tone.Bad
+            ? RealBound.Availability.Qualify(
+                new Cell(
+                    Figures.Share(share.Succeeded, share.Invoked),
+                    share.Succeeded * 100L >= share.Invoked * 99L ? Tone.Good
+                        : share.Succeeded * 2L >= share.Invoked ? Tone.Doubtful
+                        : Tone.Bad
+                ),
+                (double)share.Succeeded / share.Invoked,
+                view.Design,
+                view.Workload,
+                window
             )
             : new Cell(Figures.Nothing, Tone.Quiet);
 }
