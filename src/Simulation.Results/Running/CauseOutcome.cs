@@ -37,6 +37,9 @@ internal sealed record CauseOutcome(
     /// </summary>
     public required SimDuration SlowAfter { get; init; }
 
+    /// <summary>The longest latency of the slow requests.</summary>
+    public SimDuration Slowest { get; init; }
+
     /// <summary>The state of the system that made the requests wait, or null if it is not known.</summary>
     public ConditionOutcome? Condition { get; init; }
 

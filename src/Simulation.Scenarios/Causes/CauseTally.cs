@@ -24,6 +24,7 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
     private SimTime? _backlogSince = first.Backlog?.Since;
     private (int Failed, int Slow) _countsAtExample;
     private (SimTime First, SimTime Last) _failures = (SimTime.MaxValue, SimTime.Zero);
+    private SimDuration _slowest;
     private long _retryCount;
     private bool _hasBreak;
     private string? _healthCheck;
@@ -101,6 +102,7 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
         _countsByRegion[region].Failed += failed;
         _countsByRegion[region].Slow += slow;
         _retryCount += retryCount;
+        _slowest = hasFailed ? _slowest : SimDuration.Max(_slowest, end - start);
         First = start < First ? start : First;
         Last = end > Last ? end : Last;
         if (hasFailed)
@@ -168,6 +170,7 @@ internal sealed class CauseTally(Diagnosis first, string[] regions)
             Failures = Failed > 0 ? _failures : null,
             Parent = groups.ParentOf(_shown.Component),
             SlowAfter = slowAfter,
+            Slowest = _slowest,
             Condition =
                 _firstCondition is { Period: var period } condition
                     ? new(condition.Text, period.Start, _lastPeriod!.End, _lastPeriod.Start > period.End)

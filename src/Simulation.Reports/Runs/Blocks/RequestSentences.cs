@@ -14,6 +14,8 @@ internal static class RequestSentences
     /// <summary>The fraction of the largest cause below which another one does not extend the period.</summary>
     private const double StrayFraction = 0.1;
 
+    private const int StallFactor = 10;
+
     /// <summary>The time by which failures may outlast their condition without a remark.</summary>
     private static readonly SimDuration LateRecovery = 6.Seconds;
 
@@ -62,7 +64,7 @@ internal static class RequestSentences
             + (AreCalls(chain.Run, causes) ? "calls" : "requests")
             + (workload is null || chain.Run.Workloads.Count == 1 ? "" : $" of {workload}")
             + (region is null ? "" : $" in region {region}");
-        string result = isSlow ? $"took over {Figures.Length(main.First().SlowAfter)}" : "failed";
+        string result = isSlow ? DescribeDelay(main) : "failed";
         string first = Prose.Sentence(
             $"{CausesView.When(chain.Run, start, end)}{FaultOf(chain)}, {requests} {result}"
                 + Extent(reasons.Sum(CountOf) / CountOf(causes))
@@ -99,6 +101,13 @@ internal static class RequestSentences
             ? [first, Of(chain, isSlow: false)[0]]
             : [first, .. Background(cause, mechanisms, chain: null, effect: null)];
     }
+
+    /// <summary>The threshold for a slow request says little about one that took many times as long.</summary>
+    private static string DescribeDelay(IEnumerable<CauseOutcome> causes) =>
+        (causes.First().SlowAfter, causes.Max(one => one.Slowest)) is var (threshold, slowest)
+        && slowest > threshold * StallFactor
+            ? $"took up to {Figures.Length(slowest)}"
+            : $"took over {Figures.Length(threshold)}";
 
     /// <summary>A reason with a comma needs another, or the next would read as part of its last clause.</summary>
     private static string JoinReasons(string[] reasons) =>
