@@ -1,3 +1,4 @@
+using System.Numerics;
 using Simulation.Histories;
 using Simulation.Kernel.Time;
 using Simulation.Measurement.Expressions;
@@ -103,6 +104,11 @@ internal sealed class RunMeasurements(
             Expectation.Satisfies assertion => assertion
                 .Models.Select(model => AnomalyOf(assertion.Workload, model))
                 .FirstOrDefault(example => example is not null),
+            Expectation.Compare { Metric.Metric: "rto", IsUpperBound: true, Divisor: null } bound =>
+                FindSlowestRecovery(bound, window)?.Struck + bound.Limit.ToDuration() is { } overdue
+                && overdue < window.End
+                    ? new FailureExample("", overdue) { IsFirstOfMany = true }
+                    : null,
             Expectation.Compare assertion => FailedRequests.FindFirst(Evidence, assertion, window)
                 ?? MetricCatalog
                     .Find(assertion.Metric.Metric)
@@ -161,23 +167,29 @@ internal sealed record FailureExample(string Description, SimTime? At)
         IReadOnlyList<FaultOutcome> faults
     )
     {
-        IEnumerable<string> FaultsDuring(Operation one) =>
-            faults
-                .Where(fault =>
-                    !fault.TouchedNothing && fault.IsInForce(one.Invoked, one.Completed ?? one.Invoked)
-                )
-                .Select(fault => fault.Id)
-                .DefaultIfEmpty("");
-        string worst = failures
-            .SelectMany(FaultsDuring)
-            .CountBy(id => id, StringComparer.Ordinal)
-            .DefaultIfEmpty()
-            .MaxBy(count => count.Value)
-            .Key;
-        return failures
-            .Where(one => FaultsDuring(one).Contains(worst, StringComparer.Ordinal))
-            .GroupBy(one => string.Join('\n', FaultsDuring(one)), StringComparer.Ordinal)
-            .MaxBy(same => same.Count())
+        FaultOutcome[] applied = [.. faults.Where(fault => !fault.TouchedNothing)];
+        BigInteger FaultsDuring(Operation one)
+        {
+            BigInteger set = 0;
+            foreach (FaultOutcome fault in applied)
+            {
+                set = (set << 1) | (fault.IsInForce(one.Invoked, one.Completed ?? one.Invoked) ? 1 : 0);
+            }
+
+            return set;
+        }
+
+        // Each group of failures has the same faults, so only its first one is examined.
+        return (
+            from same in failures.GroupBy(FaultsDuring)
+            let first = same.First()
+            from fault in applied
+                .Where(one => one.IsInForce(first.Invoked, first.Completed ?? first.Invoked))
+                .DefaultIfEmpty()
+            group same by fault?.Id
+        )
+            .MaxBy(groups => groups.Sum(same => same.Count()))
+            ?.MaxBy(same => same.Count())
             ?? Enumerable.Empty<Operation>();
     }
 }

@@ -77,6 +77,16 @@ public sealed record FaultOutcome(
     /// <summary>
     /// Returns whether the fault was active at any time in an interval, including both ends.
     /// </summary>
-    public bool IsInForce(SimTime from, SimTime to) =>
-        Activations.Any(one => one.Start <= to && (one.End is not { } end || end >= from));
+    public bool IsInForce(SimTime from, SimTime to)
+    {
+        for (int index = 0; index < Activations.Count; index++)
+        {
+            if (Activations[index].Start <= to && (Activations[index].End is not { } end || end >= from))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 }
