@@ -21,6 +21,7 @@ public sealed class AppliedLog
     private readonly List<Shown> _copyStates = [];
     private readonly Dictionary<int, (int Before, int[] Except)> _retractions = [];
     private bool _hasOtherKeys;
+    private State? _latestState;
 
     /// <summary>The number of changes.</summary>
     public int Count => _changes.Count;
@@ -82,6 +83,17 @@ public sealed class AppliedLog
     /// copy had no value.
     /// </summary>
     public IReadOnlyList<Shown> ShownAfter(int count)
+    {
+        // Several checks ask for the final state.
+        if (_latestState is not { } state || (state.Count, state.Copies) != (count, _copyStates.Count))
+        {
+            _latestState = state = new(count, _copyStates.Count, FindShownAfter(count));
+        }
+
+        return state.Shown;
+    }
+
+    private List<Shown> FindShownAfter(int count)
     {
         List<Shown> shown = [.. _copyStates];
         bool[] isRestored = new bool[shown.Count];
@@ -173,6 +185,9 @@ public sealed class AppliedLog
         ref int number = ref CollectionsMarshal.GetValueRefOrAddDefault(numbers, key, out bool isKnown);
         return number = isKnown ? number : numbers.Count - 1;
     }
+
+    /// <summary>What the replicas showed after some changes, with the number of copies that were registered.</summary>
+    private sealed record State(int Count, int Copies, IReadOnlyList<Shown> Shown);
 
     private Applied ToApplied(in Change change)
     {

@@ -31,6 +31,11 @@ internal sealed class ReplicaChoice(
     /// <summary>The replicas, nearest first.</summary>
     public IReadOnlyList<ProcessRef> Replicas => candidates;
 
+    private ProcessRef[] EquallyNear =>
+        field ??= [
+            .. candidates.TakeWhile(one => CandidateOrder.AreEquallyNear(hosts.Place, one, candidates[0])),
+        ];
+
     /// <summary>
     /// Returns the view for reads with a given consistency. Each remembers its own replica, so that a read from the
     /// primary does not draw the client's other reads there.
@@ -93,10 +98,7 @@ internal sealed class ReplicaChoice(
             return nearest;
         }
 
-        ProcessRef[] peers =
-        [
-            .. candidates.TakeWhile(one => CandidateOrder.AreEquallyNear(hosts.Place, one, candidates[0])),
-        ];
+        ProcessRef[] peers = EquallyNear;
         return number >= peers.Length && peers.Contains(nearest)
             ? PickAmong(peers, nearest, number / peers.Length)
             : nearest;

@@ -5,6 +5,7 @@ using Simulation.Components.Stores.Levels;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
+using Simulation.Kernel.Topologies;
 
 namespace Simulation.DataTier.Caches;
 
@@ -27,20 +28,22 @@ internal sealed class CacheAssumptions(CacheLayout layout, ProcessRef applicatio
 
     private bool _hasWarnedOfLevel;
 
+    private ModelAssumption Fallback =>
+        field ??= RunNotes
+            .Of(application.World)
+            .State(
+                "cache-fallback",
+                $"calls go to {layout.Options.Of} if {layout.Name} does not answer",
+                $"A call to '{layout.Name}' went to '{layout.Options.Of}' when the cache did not answer, even "
+                    + "without 'on-miss'. For code that fails instead, use a script."
+            );
+
     /// <summary>Counts a service's call that goes to the store without its cache node and without 'on-miss'.</summary>
     public void OnBypass(PendingCacheRequest pending)
     {
         if (pending.Request.CacheAccess == CacheAccess.None && !pending.Client.Node.IsClient)
         {
-            RunNotes
-                .Of(application.World)
-                .State(
-                    "cache-fallback",
-                    $"calls go to {layout.Options.Of} if {layout.Name} does not answer",
-                    $"A call to '{layout.Name}' went to '{layout.Options.Of}' when the cache did not answer, even "
-                        + "without 'on-miss'. For code that fails instead, use a script."
-                )
-                .Count++;
+            Fallback.Count++;
         }
     }
 

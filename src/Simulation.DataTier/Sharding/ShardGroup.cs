@@ -36,11 +36,11 @@ internal sealed class ShardGroup(
     /// <summary>Returns the replica on a node, or null if there is none.</summary>
     public ProcessRef? ReplicaOn(Node node)
     {
-        foreach (ProcessRef replica in replicas)
+        for (int index = 0; index < replicas.Count; index++)
         {
-            if (ReferenceEquals(replica.Node, node))
+            if (ReferenceEquals(replicas[index].Node, node))
             {
-                return replica;
+                return replicas[index];
             }
         }
 

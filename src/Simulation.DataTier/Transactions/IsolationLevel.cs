@@ -112,9 +112,9 @@ internal sealed record IsolationLevel(
             };
 
     /// <summary>Returns the level with a name or alias, or null if there is none.</summary>
-    public static IsolationLevel? Find(string name) =>
-        All.FirstOrDefault(level =>
-            string.Equals(level.Name, name, StringComparison.Ordinal)
-            || level.Aliases.Contains(name, StringComparer.Ordinal)
-        );
+    public static IsolationLevel? Find(string name) => ByName[name].FirstOrDefault();
+
+    private static ILookup<string, IsolationLevel> ByName { get; } =
+        All.SelectMany(level => level.Aliases.Prepend(level.Name), (level, name) => (level, name))
+            .ToLookup(one => one.name, one => one.level, StringComparer.Ordinal);
 }

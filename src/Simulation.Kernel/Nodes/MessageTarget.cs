@@ -8,6 +8,8 @@ namespace Simulation.Kernel.Nodes;
 /// </summary>
 public abstract class MessageTarget : MinimalActorRef
 {
+    private int _hashCode;
+
     private protected MessageTarget() { }
 
     /// <summary>The zero-based index of the process, in deployment order.</summary>
@@ -31,4 +33,11 @@ public abstract class MessageTarget : MinimalActorRef
 
     /// <summary>Whether messages may cost CPU time, at the node's rate or at the process's own.</summary>
     internal bool HasMessageCost { get; set; }
+
+    /// <inheritdoc/>
+    public override bool Equals(object? obj) =>
+        obj is MessageTarget ? ReferenceEquals(this, obj) : base.Equals(obj);
+
+    /// <summary>Returns Akka's hash code, which would otherwise hash each name in the path at every call.</summary>
+    public override int GetHashCode() => _hashCode != 0 ? _hashCode : _hashCode = base.GetHashCode();
 }

@@ -33,16 +33,38 @@ internal sealed record ReplicatedData(
                 .HomesOf?.Invoke(Truth.StoreKeyOf(copies.Key))
                 .Where(survivors.Contains)
                 ?? survivors;
-            if (replicas.Select(home => VisibleWriteOn(home, copies)).Distinct().Skip(1).Any())
+            if (Differ(replicas, [.. copies]))
             {
                 yield return Truth.StoreKeyOf(copies.Key);
             }
         }
     }
 
-    private static int VisibleWriteOn(int replica, IEnumerable<Shown> copies) =>
-        copies
-            .Where(copy => copy.Replica == replica)
-            .Select(copy => copy.Write)
-            .FirstOrDefault(Applied.Nothing);
+    private static bool Differ(IEnumerable<int> replicas, ReadOnlySpan<Shown> copies)
+    {
+        int? first = null;
+        foreach (int replica in replicas)
+        {
+            int write = VisibleWriteOn(replica, copies);
+            if (write != (first ??= write))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private static int VisibleWriteOn(int replica, ReadOnlySpan<Shown> copies)
+    {
+        foreach (Shown copy in copies)
+        {
+            if (copy.Replica == replica)
+            {
+                return copy.Write;
+            }
+        }
+
+        return Applied.Nothing;
+    }
 }
