@@ -15,6 +15,9 @@ internal sealed class BatchDisplay(Shell shell, bool hasBar) : IProgress<BatchPr
     private const double EarlyLongSeconds = 30;
     private const double EarlySeconds = 7;
 
+    /// <summary>The speed is measured over at least the last part of this many, and at most twice as long.</summary>
+    private const int RecentDivisor = 3;
+
     /// <summary>The start of the first run is not measured, because the JIT compiler slows it down.</summary>
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MeasuringTimeMin = TimeSpan.FromSeconds(2);
@@ -22,6 +25,7 @@ internal sealed class BatchDisplay(Shell shell, bool hasBar) : IProgress<BatchPr
     private ProgressBar? _bar;
     private TimeSpan? _firstReportAt;
     private Pace? _pace;
+    private Pace _nextPace;
     private double _done;
     private double _announcedSeconds;
 
@@ -67,22 +71,33 @@ internal sealed class BatchDisplay(Shell shell, bool hasBar) : IProgress<BatchPr
         (_done, _firstReportAt) = (done, _firstReportAt ?? now);
         if (_pace is not { } pace)
         {
-            _pace = now - _firstReportAt >= WarmUp ? new Pace(now, done) : null;
+            _nextPace = new(now, done);
+            _pace = now - _firstReportAt >= WarmUp ? _nextPace : null;
             return null;
         }
 
         // A preview or a cancelled run drops out of the progress, but its work still counts toward the speed.
-        _pace = pace = pace with { DoneBefore = pace.DoneBefore - undone };
+        pace = pace with { DoneBefore = pace.DoneBefore - undone };
+        _nextPace = _nextPace with { DoneBefore = _nextPace.DoneBefore - undone };
+
+        // Code gets faster while it is compiled again, so only the later part of the time so far counts.
+        if (now - _nextPace.StartedAt >= MeasuringTimeMin && now - _nextPace.StartedAt >= now / RecentDivisor)
+        {
+            (pace, _nextPace) = (_nextPace, new(now, done));
+        }
+
+        _pace = pace;
         return now - pace.StartedAt >= MeasuringTimeMin ? pace.SecondsLeft(now, done, progress.Total) : null;
     }
 
-    /// <summary>Prints the note once, and again whenever the estimate doubles.</summary>
+    /// <summary>Prints the note once, and again whenever the estimate doubles or halves.</summary>
     private void Announce(int runs, double elapsed, double left)
     {
         double seconds = elapsed + left;
         bool isLong =
             seconds > (elapsed < EarlySeconds ? EarlyLongSeconds : LongSeconds) && left >= EarlySeconds;
-        if (!isLong || seconds < 2 * _announcedSeconds)
+        bool hasHalved = 2 * seconds <= _announcedSeconds && left >= EarlySeconds;
+        if (!hasHalved && (!isLong || seconds < 2 * _announcedSeconds))
         {
             return;
         }

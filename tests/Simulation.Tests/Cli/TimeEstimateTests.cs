@@ -94,6 +94,18 @@ public sealed class TimeEstimateTests : IDisposable
     }
 
     [Fact]
+    public void The_last_note_is_within_a_factor_of_two_if_the_runs_become_five_times_as_fast()
+    {
+        // Ten runs take 10 s, and the other 590 take 118 s.
+        Advance(new(_shell, hasBar: false), until: 127, runs: 600, time =>
+            time < 10 ? time : 10 + (5 * (time - 10))
+        );
+
+        Assert.Contains("roughly 10 minutes", Notes[0], StringComparison.Ordinal);
+        Assert.Matches("roughly [234] minutes", Notes[^1]);
+    }
+
+    [Fact]
     public void The_bar_shows_the_time_that_is_left_at_the_speed_of_a_preview()
     {
         BatchDisplay display = new(_shell, hasBar: true);
