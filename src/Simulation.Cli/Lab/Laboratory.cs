@@ -301,6 +301,7 @@ internal sealed class Laboratory(KindCatalog kinds, Shell? shell = null) : ILabo
             Blame = options.Blame,
             RecordsStates = options.RecordsStates,
             OnWorldCreated = options.OnWorldCreated,
+            OnCertainFailure = options.OnCertainFailure,
             Until = options.Until,
             Census = options.Census,
             KeyCensus = options.KeyCensus,

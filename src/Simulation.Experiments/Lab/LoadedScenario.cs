@@ -102,6 +102,9 @@ internal sealed record RunWishes
     /// <inheritdoc cref="RunOptions.OnWorldCreated"/>
     internal Action<World>? OnWorldCreated { get; init; }
 
+    /// <inheritdoc cref="RunOptions.OnCertainFailure"/>
+    internal Action<CertainFailure>? OnCertainFailure { get; init; }
+
     /// <summary>The simulated time at which to stop, or null to run to the end.</summary>
     public SimTime? Until { get; init; }
 

@@ -15,7 +15,11 @@ internal sealed record DerivedRun(PlannedRun Original, ScenarioDocument Scenario
 /// <param name="Value">The measurement of the run, or null if it did not finish.</param>
 /// <param name="Problem">The first error in the changed scenario, or null if it is valid.</param>
 internal sealed record DerivedOutcome<T>(T? Value, string? Problem)
-    where T : class;
+    where T : class
+{
+    /// <summary>The first failure of a run that was ended because its outcome was certain, or null.</summary>
+    public CertainFailure? EndedBy { get; init; }
+}
 
 /// <summary>Runs changed copies of a scenario, without writing reports.</summary>
 /// <param name="runner">Executes the runs.</param>

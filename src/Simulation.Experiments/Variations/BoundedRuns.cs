@@ -16,11 +16,13 @@ internal sealed class BoundedRuns(BatchRunner runner, long eventsMax)
 
     /// <summary>Returns the measurement of each run, or why it has none.</summary>
     /// <param name="configure">Returns the options of a run, given those for a verdict without a report.</param>
+    /// <param name="failuresMax">The number of certain failures that ends a run, or null to complete all runs.</param>
     /// <exception cref="OperationCanceledException">The command was stopped.</exception>
     public DerivedOutcome<T>[] Run<T>(
         IReadOnlyList<PlannedRun> runs,
         Func<int, RunResult, T> measure,
-        Func<int, RunWishes, RunWishes>? configure = null
+        Func<int, RunWishes, RunWishes>? configure = null,
+        int? failuresMax = null
     )
         where T : class
     {
@@ -29,16 +31,19 @@ internal sealed class BoundedRuns(BatchRunner runner, long eventsMax)
             World? world = null;
             bool isCut = false;
             bool IsCut() => isCut |= world?.Loop.EventCount > eventsMax;
+            List<CertainFailure> failures = [];
             RunWishes options = given with
             {
                 RecordsCauses = false,
                 OnWorldCreated = created => world = created,
-                IsCancelled = () => IsCut() || given.IsCancelled!(),
+                OnCertainFailure = failuresMax is null ? null : failures.Add,
+                IsCancelled = () => IsCut() || failures.Count >= failuresMax || given.IsCancelled!(),
             };
             try
             {
                 RunResult? result = runs[index].Run(configure?.Invoke(index, options) ?? options);
                 return IsCut() ? new(null, $"cut off after {Figures.Count(eventsMax)} events")
+                    : failures.Count >= failuresMax ? new(null, null) { EndedBy = failures[0] }
                     : result is null ? null
                     : new(measure(index, result), null);
             }

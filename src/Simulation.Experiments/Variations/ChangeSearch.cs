@@ -104,7 +104,7 @@ internal sealed class ChangeSearch
                 .Chunk(DesignRuns.BatchSize)
         )
         {
-            _settings.Challenge(_settings.Try(batch), IsFull);
+            _settings.Challenge(_settings.Try(batch, mayEndEarly: true), IsFull);
             _hasLoadedTooMany = _settings.Attempts.Count > (long)_runsMax * LoadsPerRun;
             if (_settings.SoundCount > 0 || ReachedLimit || IsFull())
             {

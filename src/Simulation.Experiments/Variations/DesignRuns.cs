@@ -188,8 +188,15 @@ internal sealed class DesignRuns
 
     /// <summary>Returns the outcome of each candidate. A run that is already known is not repeated.</summary>
     /// <param name="hasHeadlines">Whether to also measure the headline metrics, which costs more.</param>
-    public Attempt[] Run(IReadOnlyList<(Candidate Candidate, ulong Seed)> wanted, bool hasHeadlines = false)
+    /// <param name="mayEndEarly">Whether the caller needs no summary of a run that fails.</param>
+    public Attempt[] Run(
+        IReadOnlyList<(Candidate Candidate, ulong Seed)> wanted,
+        bool hasHeadlines = false,
+        bool mayEndEarly = false
+    )
     {
+        // A run that fails only one of several checks may be a near miss.
+        int? failuresMax = mayEndEarly ? Math.Min(Written[0].Checks.Count, 2) : null;
         Dictionary<(string Key, ulong Seed), Attempt> attempts = hasHeadlines ? [] : _attempts;
         foreach (
             (Candidate Candidate, ulong Seed)[] batch in wanted
@@ -221,7 +228,8 @@ internal sealed class DesignRuns
             DerivedOutcome<RunSummary>[] outcomes = _candidateRuns.Run(
                 valid.ConvertAll(one => one.Run),
                 (_, result) => new RunSummary(result),
-                (index, options) => WishesFor(valid[index].Run, options, hasHeadlines)
+                (index, options) => WishesFor(valid[index].Run, options, hasHeadlines),
+                failuresMax
             );
             foreach (
                 ((Candidate candidate, PlannedRun run), DerivedOutcome<RunSummary> outcome) in valid.Zip(
@@ -305,6 +313,12 @@ internal sealed class DesignRuns
 
     private Attempt ToAttempt(Candidate candidate, DerivedOutcome<RunSummary> outcome)
     {
+        if (outcome.EndedBy is { } failure)
+        {
+            string reason = $"fails: {failure.That} failed by {Figures.Length(failure.By - SimTime.Zero)}";
+            return new(candidate, null, new(candidate.Changes, DropKind.Failed, reason));
+        }
+
         if (outcome.Value is not { } summary)
         {
             return new(

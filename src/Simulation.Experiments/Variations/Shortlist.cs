@@ -36,13 +36,19 @@ internal sealed class Shortlist(DesignRuns runs, Challenger challenger, int runs
     public bool HasTried(Candidate candidate) => _attempts.ContainsKey(candidate.Key);
 
     /// <summary>Runs candidates in order, each with its seed, until the limit is reached.</summary>
-    public Attempt[] Try((Candidate, ulong)[] candidates)
+    /// <param name="mayEndEarly">Whether the caller needs no summary of a run that fails.</param>
+    public Attempt[] Try((Candidate, ulong)[] candidates, bool mayEndEarly = false)
     {
         List<Attempt> done = [];
         while (done.Count < candidates.Length && RunCount < runsMax)
         {
             int count = Math.Min(DesignRuns.BatchSize, runsMax - RunCount);
-            foreach (Attempt attempt in runs.Run([.. candidates.Skip(done.Count).Take(count)]))
+            foreach (
+                Attempt attempt in runs.Run(
+                    [.. candidates.Skip(done.Count).Take(count)],
+                    mayEndEarly: mayEndEarly
+                )
+            )
             {
                 done.Add(attempt);
                 _attempts[attempt.Candidate.Key] = attempt;

@@ -10,7 +10,7 @@ using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 
-/// <summary>Checks that the operations of a scenario's open-loop workloads can fit in memory.</summary>
+/// <summary>Counts the operations of a scenario's open-loop workloads, and checks that they fit in memory.</summary>
 internal sealed class OperationTotals(ScenarioCell cell)
 {
     /// <summary>The memory that a completed operation keeps, measured with a single service.</summary>
@@ -70,6 +70,9 @@ internal sealed class OperationTotals(ScenarioCell cell)
 
         return true;
     }
+
+    /// <summary>Returns the expected number of operations that are sent before a time.</summary>
+    public double CountUntil(SimTime end) => CountsUntil(ToSeconds(end - SimTime.Zero)).Sum();
 
     /// <summary>Returns the memory for a workload whose operations all stay in flight until they time out.</summary>
     private static double EstimateBytes(WorkloadOptions workload, double count, double duration) =>

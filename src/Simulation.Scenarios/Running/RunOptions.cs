@@ -66,6 +66,9 @@ public sealed record RunOptions
     /// <summary>Called with the end of each time slice. A result other than null ends the run there.</summary>
     internal Func<SimTime, EarlyStop?>? StopAt { get; init; }
 
+    /// <summary>Called during the run with each expectation that can no longer pass. May be null.</summary>
+    internal Action<CertainFailure>? OnCertainFailure { get; init; }
+
     /// <summary>Called with the run's world before anything is deployed. May be null.</summary>
     internal Action<World>? OnWorldCreated { get; init; }
 
