@@ -20,7 +20,7 @@ internal sealed class StorageOptions
         {
             Description =
                 "Store the whole history and every event (full), or limit their size "
-                + "(lean). Default: the scenario's report.store, or else full.",
+                + "(lean). Default: the scenario's report.store, or else the whole history and 4 MB of events.",
             HelpName = "full|lean",
         };
 
@@ -29,7 +29,7 @@ internal sealed class StorageOptions
         {
             Description =
                 "The trace events to write: all, only those in the diagrams (scenes), or none. Default: all "
-                + "for full results. Lean ones keep the first 1 MB, and the scenes unless a long run would "
+                + "with --store full. Other results keep the first events, and the scenes unless a long run would "
                 + "have to be repeated.",
             HelpName = "all|scenes|none",
         };

@@ -71,9 +71,9 @@ internal static class OutputEstimate
         scenario.Runs.Sum(run =>
             (storage.IsLean(run) ? 0 : EstimateOperations(run) * HistoryFiles.BytesPerOperation)
             + (
-                storage.EventsOf(run) == EventsKept.All ? EventBytes(run)
-                : storage.Events is null ? Math.Min(EventBytes(run), StoredEvents.LeanBytesMax)
-                : 0
+                storage.EventsOf(run) == EventsKept.All
+                    ? EventBytes(run)
+                    : Math.Min(EventBytes(run), storage.EventBytesMax(run) ?? 0)
             )
         );
 

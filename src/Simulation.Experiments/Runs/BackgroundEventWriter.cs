@@ -17,6 +17,9 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
     /// <summary>The limit on queued batches. More would only keep old messages in memory.</summary>
     private const int QueuedBatchesMax = 4;
 
+    /// <summary>Few logs compress better than this, so it turns a limit on bytes into one on records.</summary>
+    private const int RecordBytesMin = 4;
+
     private readonly EventsJsonl _file;
     private readonly Func<bool> _hasIdleCore;
     private readonly object _monitor = new();
@@ -28,6 +31,8 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
     private ExceptionDispatchInfo? _formatError;
     private bool _isBusy;
     private bool _isClosed;
+    private volatile bool _isCut;
+    private long _writtenCount;
 
     /// <summary>Creates the file.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
@@ -40,6 +45,21 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
 
     /// <summary>The first write error, or null. The value is final only after disposal.</summary>
     public IOException? Failure { get; private set; }
+
+    /// <summary>The compressed size at which the log ends. It ends at the same record on any thread.</summary>
+    public long BytesMax { get; init; } = long.MaxValue;
+
+    /// <summary>The number of records at which the log ends.</summary>
+    public long RecordsMax => BytesMax / RecordBytesMin;
+
+    /// <summary>Whether the file has every record, and at least one. The value is final only after disposal.</summary>
+    public bool IsComplete => !_isCut && !IsEmpty;
+
+    /// <summary>Whether the file has no record. The value is final only after disposal.</summary>
+    public bool IsEmpty => _writtenCount == 0;
+
+    /// <inheritdoc/>
+    public bool Accepts(SimTime time, TraceKind kind) => !_isCut;
 
     /// <inheritdoc/>
     public void Write(SimTime time, TraceKind kind, string? source, string? target, string detail) =>
@@ -84,6 +104,11 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
 
     private void Add(in TraceEntry one)
     {
+        if (_isCut)
+        {
+            return;
+        }
+
         if (_batch is { } batch)
         {
             batch[_entryCount] = one;
@@ -203,10 +228,11 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
         }
     }
 
-    /// <summary>Writes a record, unless an earlier write failed.</summary>
+    /// <summary>Writes a record, unless the log is full or an earlier write failed.</summary>
     private void WriteToFile(in TraceEntry one)
     {
-        if (Failure is not null)
+        _isCut = _isCut || _writtenCount == RecordsMax || _file.CompressedBytes >= BytesMax;
+        if (_isCut || Failure is not null)
         {
             return;
         }
@@ -214,6 +240,7 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
         try
         {
             _file.Write(one);
+            _writtenCount++;
         }
         catch (IOException failure)
         {

@@ -1,6 +1,5 @@
 using Simulation.Experiments.Lab;
 using Simulation.Kernel.Time;
-using Simulation.Kernel.Tracing;
 using Simulation.Reports.Designs;
 using Simulation.Reports.Files;
 using Simulation.Reports.SpaceTime;
@@ -10,12 +9,12 @@ using Simulation.Scenarios.Search;
 namespace Simulation.Experiments.Runs;
 
 /// <summary>Executes one run and writes its event log. The log is omitted if it cannot be written.</summary>
-/// <param name="getPath">Returns the path of the log, and creates its folder.</param>
+/// <param name="getFolder">Creates the folder of the log, and returns its path.</param>
 /// <param name="hasIdleCore">Returns whether a core is currently idle.</param>
 /// <param name="defects">Receives a bug that prevents the diagrams.</param>
 internal sealed class EventLogRun(
     PlannedRun run,
-    Func<string> getPath,
+    Func<string> getFolder,
     Func<bool> hasIdleCore,
     ReportDefects defects
 )
@@ -35,6 +34,9 @@ internal sealed class EventLogRun(
     /// <summary>Whether the diagrams were omitted because they need a long repetition of the run.</summary>
     public bool HasSkippedDiagrams { get; private set; }
 
+    /// <summary>Whether the log ended at its size limit.</summary>
+    public bool IsCut { get; private set; }
+
     /// <summary>The error that caused the log to be omitted, or null.</summary>
     public Exception? WriteFailure { get; private set; }
 
@@ -42,22 +44,25 @@ internal sealed class EventLogRun(
     public RunResult? WriteAll(RunWishes options)
     {
         RunResult? result = null;
-        return TryWrite(OutputEstimate.EventBytes(run), sink =>
-            result = run.Run(options with { Sink = sink })
-        )
-            ? result
-            : run.Run(options);
+        return
+            TryWrite(StorageManifest.EventsFile, long.MaxValue, OutputEstimate.EventBytes(run), sink =>
+                result = run.Run(options with { Sink = sink })
+            )
+                is null
+            ? run.Run(options)
+            : result;
     }
 
     /// <summary>Runs and writes the events of the space-time diagrams. Returns null if the run is cancelled.</summary>
     /// <param name="options">The options of the run.</param>
     /// <param name="stop">The rule whose interrupt cancels a repetition.</param>
-    /// <param name="isRequested">
-    /// Whether the user requested exactly these events, so that they may take any time. Otherwise the run also writes
-    /// all events up to a size limit.
+    /// <param name="storage">
+    /// If it requests exactly these events, they may take any time. Otherwise the run also writes all events up to its
+    /// size limit.
     /// </param>
-    public RunResult? WriteScenes(RunWishes options, StopRule stop, bool isRequested)
+    public RunResult? WriteScenes(RunWishes options, StopRule stop, StorageChoice storage)
     {
+        long? bytesMax = storage.EventBytesMax(run);
         SceneRecorder? recorder = run
             .Scenario?.Faults.Where(fault => fault.Upon is null)
             .MinBy(fault => fault.At)
@@ -65,9 +70,19 @@ internal sealed class EventLogRun(
             ? SceneRecorder.ForFaultAt(first.At)
             : null;
         options = options with { Sink = recorder };
-        if ((isRequested ? run.Run(options) : WriteUpToLimit(options)) is not { } result)
+        if ((bytesMax is null ? run.Run(options) : WriteUpToLimit(options, bytesMax.Value)) is not { } result)
         {
             return null;
+        }
+
+        // A complete log has the events of any other diagram.
+        if (bytesMax is not null && !IsCut && !storage.IsLean(run))
+        {
+            Diagrams =
+                recorder?.Covers(result) == true
+                    ? defects.Contain(() => recorder.Diagrams(result), [])
+                    : null;
+            return result;
         }
 
         SimTime? scenesEnd = null;
@@ -90,13 +105,13 @@ internal sealed class EventLogRun(
         if (recorder is not null)
         {
             Diagrams = defects.Contain(() => recorder.Diagrams(result), []);
-            TryWrite(estimatedBytes: 0, recorder.CopyTo);
+            TryWrite(SceneEvents.FileName, long.MaxValue, estimatedBytes: 0, recorder.CopyTo);
         }
 
         return result;
 
         SimTime? IfAffordable(SimTime? end) =>
-            end is { } time && (isRequested || !IsLongRepetition(result, time)) ? end : null;
+            end is { } time && (bytesMax is null || !IsLongRepetition(result, time)) ? end : null;
     }
 
     /// <summary>Uses events instead of wall time, so that every machine writes the same files.</summary>
@@ -106,28 +121,40 @@ internal sealed class EventLogRun(
         return fraction > RepeatedFractionMax && fraction * result.EventCount > RepeatedEventsMax;
     }
 
-    private RunResult? WriteUpToLimit(RunWishes options)
+    /// <summary>Runs and writes the start of the log, which gets the name of a complete log if it is one.</summary>
+    private RunResult? WriteUpToLimit(RunWishes options, long bytesMax)
     {
-        LimitedEventLog log;
-        try
+        RunResult? result = null;
+        BackgroundEventWriter? written = TryWrite(StoredEvents.StartFile, bytesMax, estimatedBytes: 0, log =>
+            result = run.Run(
+                options.Sink is { } scenes
+                    ? options with
+                    {
+                        Sink = new SinkPair(log, scenes),
+                    }
+                    // One record past the limit shows the log that it is incomplete.
+                    : options with
+                    {
+                        Sink = log,
+                        SinkRecordsMax = (int)log.RecordsMax + 1,
+                    }
+            )
+        );
+        if (written is null)
         {
-            log = new LimitedEventLog(Path.GetDirectoryName(getPath())!, options.Sink);
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            WriteFailure = refused;
             return run.Run(options);
         }
 
-        RunResult? result;
-        using (log)
+        IsCut = !written.IsComplete || result is null || WriteFailure is not null;
+        if (!IsCut)
         {
-            // One record past the limit shows the log that it is incomplete.
-            int recordsMax = options.Sink is null ? LimitedEventLog.RecordsMax + 1 : int.MaxValue;
-            result = run.Run(options with { Sink = log, SinkRecordsMax = recordsMax });
+            File.Move(PathOf(StoredEvents.StartFile), PathOf(StorageManifest.EventsFile));
+        }
+        else if (written.IsEmpty)
+        {
+            File.Delete(PathOf(StoredEvents.StartFile));
         }
 
-        WriteFailure = log.Failure;
         return result;
     }
 
@@ -165,21 +192,26 @@ internal sealed class EventLogRun(
         }
     }
 
-    /// <summary>Returns false, without calling <paramref name="write"/>, if the log cannot be created.</summary>
-    private bool TryWrite(long estimatedBytes, Action<ITraceSink> write)
+    private string PathOf(string file) => Path.Combine(getFolder(), file);
+
+    /// <summary>Returns the closed log, or null without calling <paramref name="write"/> if it cannot be created.</summary>
+    private BackgroundEventWriter? TryWrite(
+        string file,
+        long bytesMax,
+        long estimatedBytes,
+        Action<BackgroundEventWriter> write
+    )
     {
-        string path;
         BackgroundEventWriter events;
         try
         {
-            path = getPath();
-            DiskSpace.Require(Path.GetDirectoryName(path)!, estimatedBytes);
-            events = new BackgroundEventWriter(path, hasIdleCore);
+            DiskSpace.Require(getFolder(), estimatedBytes);
+            events = new BackgroundEventWriter(PathOf(file), hasIdleCore) { BytesMax = bytesMax };
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {
             WriteFailure = refused;
-            return false;
+            return null;
         }
 
         using (events)
@@ -189,10 +221,10 @@ internal sealed class EventLogRun(
 
         if (events.Failure is not null)
         {
-            File.Delete(path);
+            File.Delete(PathOf(file));
             WriteFailure = events.Failure;
         }
 
-        return true;
+        return events;
     }
 }

@@ -47,11 +47,15 @@ internal sealed class ScenarioRuns(BatchRunner runner, RunSettings settings)
     }
 
     /// <summary>
-    /// Runs the further seeds. If one of them is to be shown, its complete runs replace the first seed's.
+    /// Runs the further seeds, and repeats the written ones that need explanations. If a further seed is to be shown,
+    /// its complete runs replace the first seed's.
     /// </summary>
     private ExceptionDispatchInfo? JudgeFurtherSeeds(List<ScenarioWork> works)
     {
-        BatchItem[] further = [.. works.SelectMany(work => work.Further.ItemsAfter(work.Results))];
+        BatchItem[] further =
+        [
+            .. works.SelectMany(work => work.Further.ItemsAfter(work.Results).Concat(work.Repeats)),
+        ];
         ExceptionDispatchInfo? bug = further is [] ? null : runner.Execute(further, BatchRunner.JobsThatFit);
         for (int index = 0; index < works.Count && bug is null && !settings.IsVerdictOnly; index++)
         {

@@ -26,6 +26,7 @@ internal sealed class ScenarioWork
     private readonly ResultsFolder? _folder;
     private readonly Lock _lock = new();
     private readonly RunOutcome?[] _outcomes;
+    private readonly bool[] _isBrief;
     private CommandFailure? _refusal;
     private int _remainingRuns;
     private TimeSpan? _startedAt;
@@ -50,6 +51,7 @@ internal sealed class ScenarioWork
         (Further, _startedAt) = (earlier?.Further ?? new(scenario, settings), earlier?._startedAt);
         _outcomes = new RunOutcome?[scenario.Runs.Count];
         _remainingRuns = _outcomes.Length;
+        _isBrief = LaterSeeds.Find(scenario.Runs, settings);
         _folder = settings.ResultsRoot is { } root
             ? WriteToResults(() => CreateFolder(root, $"{Environment.ProcessId}-{number}"))
             : null;
@@ -66,6 +68,14 @@ internal sealed class ScenarioWork
                         _outcomes[index]?.Result is { } done ? ProgressVerdict.Of(run.Label, done) : null,
                 }
         );
+
+    /// <summary>The repeats of the finished later seeds that need their explanations.</summary>
+    public IEnumerable<BatchItem> Repeats =>
+        from run in _isBrief.Contains(true) && Results is [_, ..] all ? LaterSeeds.ToExplain(all) : []
+        let index = Array.FindIndex(_outcomes, one => ReferenceEquals(one?.Result, run))
+        where _isBrief[index] && _outcomes[index]!.Failure is null
+        group run by index into same
+        select new BatchItem(Runs[same.Key], context => Execute(same.Key, context));
 
     public FurtherSeeds Further { get; }
 
@@ -85,10 +95,12 @@ internal sealed class ScenarioWork
             _startedAt ??= _stop.Elapsed;
         }
 
-        RunOutcome outcome = _outcomes[index] = new RunOutcome();
+        RunOutcome? brief = _outcomes[index];
+        RunOutcome outcome = _outcomes[index] = new RunOutcome { IsBrief = _isBrief[index] && brief is null };
         try
         {
-            outcome.Result = Run(index, context, outcome);
+            // A repeat that is cancelled leaves the first result.
+            outcome.Result = Run(index, context, outcome) ?? brief?.Result;
             context.Options.Progress?.Invoke(JudgedShare);
             if (_settings.IsFailFast && outcome.Result is { } result && CannotPass(result))
             {
@@ -108,7 +120,8 @@ internal sealed class ScenarioWork
             throw;
         }
 
-        if (Interlocked.Decrement(ref _remainingRuns) == 0 && _scenario.FurtherRuns.Count == 0)
+        bool hasSecondBatch = _scenario.FurtherRuns.Count > 0 || _isBrief.Contains(true);
+        if (Interlocked.Decrement(ref _remainingRuns) == 0 && !hasSecondBatch)
         {
             Complete();
         }
@@ -132,6 +145,9 @@ internal sealed class ScenarioWork
                 DefersDefects = true,
                 IsInterrupted = () => _stop.IsInterrupted,
                 IsLean = index => _settings.Storage.IsLean(Runs[index]),
+                MayOmit = index =>
+                    _settings.Storage.IsLean(Runs[index])
+                    || _settings.Storage.EventBytesMax(Runs[index]) is not null,
                 DiagramsOf = index => _outcomes[index]?.EventLog?.Diagrams,
                 StatesOf = index => _outcomes[index]?.EventLog?.States,
             };
@@ -160,25 +176,25 @@ internal sealed class ScenarioWork
             RecordsTopology = !_settings.IsVerdictOnly,
             RecordsCauses = !_settings.IsVerdictOnly,
             IsStored = !_settings.IsVerdictOnly,
-            Blame = _settings.Blame,
+            Blame = outcome.IsBrief ? BlameScope.None : _settings.Blame,
             Recovery = RecoveryChecks.All,
         };
         EventsKept events = _settings.Storage.EventsOf(run);
-        if (_folder is null || events == EventsKept.None)
+        if (_folder is null || events == EventsKept.None || outcome.IsBrief)
         {
             return run.Run(options);
         }
 
         EventLogRun logged = outcome.EventLog = new(
             run,
-            () => _folder.EventsPath(index, events),
+            () => _folder.CreateRunDirectory(index),
             context.HasIdleCore,
             _folder.Defects
         );
         RunResult? result =
             events == EventsKept.All
                 ? logged.WriteAll(options)
-                : logged.WriteScenes(options, _stop, isRequested: _settings.Storage.Events is not null);
+                : logged.WriteScenes(options, _stop, _settings.Storage);
         if (logged.WriteFailure is { } failure)
         {
             outcome.Failure = new CommandFailure(
@@ -283,13 +299,24 @@ internal sealed class ScenarioWork
         )
         {
             Failure = failure,
-            Notes = [.. _folder?.Notes ?? [], .. DiagramNotes(outcome), .. BlameNotes()],
+            Notes = [.. _folder?.Notes ?? [], .. LogNotes(), .. DiagramNotes(outcome), .. BlameNotes()],
         };
     }
 
     private string[] BlameNotes() =>
         _settings.Blame == BlameScope.All && Runs.Any(run => run.Scenario is { Isolation: Isolation.Machine })
             ? [$"--blame cannot repeat {_scenario.Name}, which needs its own process. Use 'simlab shrink'."]
+            : [];
+
+    private string[] LogNotes() =>
+        Runs.Where(
+                (run, index) => _outcomes[index]?.EventLog?.IsCut == true && !_settings.Storage.IsLean(run)
+            )
+            .Any()
+            ?
+            [
+                $"the event log of {_scenario.Name} is cut. Commands repeat the run for the rest; --store full keeps it.",
+            ]
             : [];
 
     private string[] DiagramNotes(List<RunOutcome> outcomes) =>
@@ -327,6 +354,9 @@ internal sealed class ScenarioWork
 
     private sealed class RunOutcome
     {
+        /// <summary>Whether the run is a later seed without explanations.</summary>
+        public required bool IsBrief { get; init; }
+
         /// <summary>The result, or null if the run was cancelled or threw an exception.</summary>
         public RunResult? Result { get; set; }
 

@@ -307,9 +307,10 @@ public sealed record ReportOptions
     [Option(
         "The files that a run stores. With full, it stores the whole history and every event. With lean, it "
             + "stores the reports, the first 1 MB of compressed events, and up to 20 MB of compressed history. "
-            + "The command fill adds the rest."
+            + "The command fill adds the rest.",
+        Default = "the whole history, and the first 4 MB of compressed events"
     )]
-    public ResultStorage Store { get; init; }
+    public ResultStorage? Store { get; init; }
 }
 
 /// <summary>The files that a run stores in its results folder.</summary>

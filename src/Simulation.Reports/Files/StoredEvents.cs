@@ -10,11 +10,8 @@ namespace Simulation.Reports.Files;
 /// </summary>
 internal sealed class StoredEvents
 {
-    /// <summary>The file name of an event log that ends at the size limit of a lean result.</summary>
+    /// <summary>The file name of an event log that ends at its size limit.</summary>
     internal const string StartFile = "events-of-start.jsonl.gz";
-
-    /// <summary>The compressed size at which a lean run stops writing its event log.</summary>
-    internal const long LeanBytesMax = 1_000_000;
 
     private const int LineBytesMax = 16 << 20;
 

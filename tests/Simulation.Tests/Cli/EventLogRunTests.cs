@@ -1,6 +1,8 @@
 using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel.Time;
+using Simulation.Language.Format;
+using Simulation.Reports.Files;
 using Simulation.Scenarios.Running;
 using Simulation.Tests.Reports;
 
@@ -8,9 +10,9 @@ namespace Simulation.Tests.Cli;
 
 public sealed class EventLogRunTests : IDisposable
 {
-    private readonly string _path = Path.GetTempFileName();
+    private readonly string _path = Directory.CreateTempSubdirectory("simlab-log-").FullName;
 
-    public void Dispose() => File.Delete(_path);
+    public void Dispose() => Directory.Delete(_path, recursive: true);
 
     [Theory]
     [InlineData(5_000_000, 60, false, true)]
@@ -38,7 +40,11 @@ public sealed class EventLogRunTests : IDisposable
 
         EventLogRun logged = new(new PlannedRun("", 42, "", Run), () => _path, () => false, new());
 
-        logged.WriteScenes(new RunWishes(), new StopRule(CancellationToken.None), isRequested);
+        logged.WriteScenes(
+            new RunWishes(),
+            new StopRule(CancellationToken.None),
+            new(ResultStorage.Lean, isRequested ? EventsKept.Scenes : null)
+        );
 
         Assert.Equal((isRepeated ? 2 : 1, !isRepeated), (runCount, logged.HasSkippedDiagrams));
     }
