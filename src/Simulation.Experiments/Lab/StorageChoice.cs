@@ -13,7 +13,7 @@ internal readonly record struct StorageChoice(ResultStorage? Store, EventsKept? 
     private const long LeanEventBytesMax = 1_000_000;
 
     /// <summary>The same size if neither the command nor the scenario chooses the storage.</summary>
-    private const long DefaultEventBytesMax = 4_000_000;
+    private const long DefaultEventBytesMax = 4 << 20;
 
     /// <summary>Returns whether a run has code or servers that a repeat may not reproduce.</summary>
     public static bool MayNotRepeat(PlannedRun run) =>

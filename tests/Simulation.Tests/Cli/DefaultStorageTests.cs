@@ -32,8 +32,8 @@ public sealed class DefaultStorageTests : IDisposable
         Assert.False(File.Exists(Path.Combine(cut, Events)));
         Assert.InRange(
             new FileInfo(Path.Combine(cut, "events-of-start.jsonl.gz")).Length,
-            4_000_000,
-            4_100_000
+            4_190_000,
+            4_300_000
         );
         Assert.Equal(FilesOf(full)["history.jsonl"], FilesOf(cut)["history.jsonl"]);
         Assert.True(Decompress(Path.Combine(full, Events)).SequenceEqual(Decompress(exported)));
