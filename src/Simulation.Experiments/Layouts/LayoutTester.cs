@@ -214,8 +214,10 @@ internal sealed class LayoutTester(DesignRuns runs, SearchGoal goal)
         );
         int[] valid = [.. Enumerable.Range(0, batch.Count).Where(index => loaded[index].Value is not null)];
         Queue<DerivedOutcome<TrialRun>> finished = new(
-            runs.Trials.Run([.. valid.Select(index => loaded[index].Value!)], (index, run) =>
-                batch[valid[index]].Checker.Summarize(run)
+            runs.Trials.Run(
+                [.. valid.Select(index => loaded[index].Value!)],
+                (index, run) => batch[valid[index]].Checker.Summarize(run),
+                (_, options) => options with { Recovery = RecoveryChecks.Undecided }
             )
         );
         foreach (

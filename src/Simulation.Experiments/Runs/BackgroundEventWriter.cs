@@ -52,8 +52,8 @@ internal sealed class BackgroundEventWriter : ITraceSink, IDisposable
     /// <summary>The number of records at which the log ends.</summary>
     public long RecordsMax => BytesMax / RecordBytesMin;
 
-    /// <summary>Whether the file has every record, and at least one. The value is final only after disposal.</summary>
-    public bool IsComplete => !_isCut && !IsEmpty;
+    /// <summary>Whether the log has ended at its limit. The value is final only after disposal.</summary>
+    public bool IsCut => _isCut;
 
     /// <summary>Whether the file has no record. The value is final only after disposal.</summary>
     public bool IsEmpty => _writtenCount == 0;

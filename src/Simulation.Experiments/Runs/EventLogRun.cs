@@ -145,14 +145,14 @@ internal sealed class EventLogRun(
             return run.Run(options);
         }
 
-        IsCut = !written.IsComplete || result is null || WriteFailure is not null;
-        if (!IsCut)
-        {
-            File.Move(PathOf(StoredEvents.StartFile), PathOf(StorageManifest.EventsFile));
-        }
-        else if (written.IsEmpty)
+        IsCut = written.IsCut;
+        if (written.IsEmpty)
         {
             File.Delete(PathOf(StoredEvents.StartFile));
+        }
+        else if (!IsCut && result is not null && WriteFailure is null)
+        {
+            File.Move(PathOf(StoredEvents.StartFile), PathOf(StorageManifest.EventsFile));
         }
 
         return result;
@@ -194,7 +194,7 @@ internal sealed class EventLogRun(
 
     private string PathOf(string file) => Path.Combine(getFolder(), file);
 
-    /// <summary>Returns the closed log, or null without calling <paramref name="write"/> if it cannot be created.</summary>
+    /// <summary>Returns the closed log, or null without any writing if it cannot be created.</summary>
     private BackgroundEventWriter? TryWrite(
         string file,
         long bytesMax,

@@ -19,7 +19,8 @@ internal static class LaterSeeds
             .. runs.Select(run =>
                 !designs.Add(string.Join('\n', run.Cell))
                 && settings.Storage.EventBytesMax(run) is not null
-                && settings.Blame != BlameScope.All
+                && settings
+                    is not ({ Blame: BlameScope.All } or { Blame: BlameScope.None, ResultsRoot: null })
                 && !StorageChoice.MayNotRepeat(run)
             ),
         ];

@@ -309,13 +309,12 @@ internal sealed class ScenarioWork
             : [];
 
     private string[] LogNotes() =>
-        Runs.Where(
-                (run, index) => _outcomes[index]?.EventLog?.IsCut == true && !_settings.Storage.IsLean(run)
-            )
-            .Any()
+        Runs.Zip(_outcomes)
+            .Any(one => one.Second?.EventLog?.IsCut == true && !_settings.Storage.IsLean(one.First))
             ?
             [
-                $"the event log of {_scenario.Name} is cut. Commands repeat the run for the rest; --store full keeps it.",
+                $"the event log of {_scenario.Name} is cut at 4 MB. Commands repeat the run for the rest, "
+                    + "and --store full keeps it.",
             ]
             : [];
 

@@ -81,7 +81,7 @@ internal sealed class CertainFailures
         }
     }
 
-    /// <summary>Returns whether each planned arrival is one request, and nothing else adds any or ends the run.</summary>
+    /// <summary>Returns whether each planned arrival is one request, and nothing adds any or ends the run.</summary>
     private static bool HasKnownLoad(ScenarioCell cell, IEnumerable<Workload> workloads) =>
         cell is { Script: null, Stops.Count: 0 }
         && cell.Workloads.All(one => one is { ReadAfter: null, Lease: null })
@@ -90,7 +90,7 @@ internal sealed class CertainFailures
         )
         && !cell.Faults.Any(one => one is { Options: LoadSpikeOptions, Upon: not null });
 
-    /// <summary>Returns the most harmful requests with which a bound can pass, or null if it has no such number.</summary>
+    /// <summary>Returns how many harmful requests a bound allows, or null if it has no such number.</summary>
     private static double? Allowance(Expectation.Compare bound, double requests) =>
         Claims.Of(bound) switch
         {

@@ -132,7 +132,7 @@ public sealed class TierSizingTests
             duration: 170s
             topology: {regions: {eu: {zones: [a, b, c]}}}
             components:
-              web: {kind: service, workers: 100, balance: {check: {every: 2s}}, endpoints: {get: {run: get}}}
+              web: {kind: service, workers: 100, endpoints: {get: {run: get}}}
             workload: [{name: users, target: web, rate: 2/s, retry: {max: 2, attempt-timeout: 4s}, timeout: 9s}]
             faults: [{id: out, at: 150s, inject: zone-outage, zone: a}]
             script: |
