@@ -68,7 +68,7 @@ public sealed class CompareProcessTests : IDisposable
     {
         string[] files = [Scenario("a", 10, "expect: [{that: availability > 50%}]"), Scenario("b", 10)];
 
-        (_, string output, _) = Simlab(["run", .. files, "--no-report", "-o", "junit"]);
+        (_, string output, _) = Simlab(["run", .. files, "--seed=1", "--no-report", "-o", "junit"]);
 
         XElement root = XElement.Parse(output);
         Assert.Equal((2, "1"), (root.Elements().Count(), root.Attribute("tests")!.Value));

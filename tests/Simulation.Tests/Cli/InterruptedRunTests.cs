@@ -68,7 +68,7 @@ public sealed class InterruptedRunTests : IDisposable
         string file = Path.Combine(_folder, "cut.yaml");
         await File.WriteAllTextAsync(file, Scenario, Cancel);
         using Process simlab = SimlabProgram.Start(
-            SimlabProgram.Command(["run", file, "--jobs", "1", "--out", _folder, "-q"])
+            SimlabProgram.Command(["run", file, "--seed=1", "--jobs", "1", "--out", _folder, "-q"])
         );
         while (
             !simlab.HasExited && Directory.GetFiles(_folder, "summary.md", SearchOption.AllDirectories) is []

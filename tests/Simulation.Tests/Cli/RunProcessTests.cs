@@ -41,6 +41,7 @@ public sealed class RunProcessTests : IDisposable
         using Process process = Start(
             "run",
             Scenario("{length: [1s, 90000s]}"),
+            "--seed=1",
             "--jobs",
             "1",
             "--out",

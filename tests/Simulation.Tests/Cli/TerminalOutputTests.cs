@@ -71,7 +71,7 @@ public sealed class TerminalOutputTests : IDisposable
 
         Assert.InRange(output.Count(letter => letter == '\n'), 20, 34);
         Assert.Matches(
-            @"\nFaults .*us off from region eu[\s\S]+\n  destroyed writes +0 [\s\S]+\nWhy .*\n  raft [\s\S]+"
+            @"\nFaults .*us off from region eu[\s\S]+\n  destroyed writes +0 [\s\S]+\nWhy\n  raft [\s\S]+"
                 + @"\n  quorum [\s\S]+\n  primary-backup [\s\S]+\n  multi-leader [\s\S]+\nPassed [\s\S]+\nReport ",
             output
         );

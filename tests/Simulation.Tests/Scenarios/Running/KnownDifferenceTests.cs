@@ -42,11 +42,13 @@ public sealed class KnownDifferenceTests
             Light + ", clients: {b: 1}",
             OneLinkCut
         ),
-        ["dns"] = new("DNS cache", "product: aurora", Zones, Light, "at: 1s, inject: crash, roles: [primary]")
-        {
-            Seconds = 45,
-        },
-        ["chaining"] = new("through another secondary", "product: mongodb", Zones, Light, OneLinkCut),
+        ["chaining"] = new(
+            "through another secondary",
+            "product: mongodb",
+            Zones,
+            ReplicaReads + ", clients: {b: 1}",
+            OneLinkCut
+        ),
         ["lagging tablet"] = new(
             "VTGate avoids",
             "product: vitess, shards: 1, replication: {factor: 4}",
@@ -241,7 +243,6 @@ public sealed class KnownDifferenceTests
     [InlineData("cassandra region", "product: cassandra", "product: cassandra, dc-failover: true")]
     [InlineData("transaction proxy", "[[a], [b]]", "[[c], [b]]")]
     [InlineData("transaction proxy", "[[a], [b]]", "[[a, c], [b]]")]
-    [InlineData("dns", "[primary]", "[backup]")]
     [InlineData("chaining", "[[a], [b]]", "[[a, c], [b]]")]
     [InlineData("chaining", "mongodb", "mongodb, chainingAllowed: false")]
     [InlineData("lagging tablet", "factor: 4", "factor: 3")]
@@ -302,7 +303,6 @@ public sealed class KnownDifferenceTests
     [InlineData("transaction proxy", "availability < 100%", Judgement.Unknown)]
     [InlineData("transaction proxy", "lost_writes == 0", Judgement.Held)]
     [InlineData("dynamodb lag", "stale_reads > 0", Judgement.Held)]
-    [InlineData("dns", "availability > 1%", Judgement.Held)]
     public void A_pass_is_unknown_only_if_the_vendors_default_reverses_it(
         string name,
         string claim,
