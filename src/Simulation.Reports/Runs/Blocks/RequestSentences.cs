@@ -64,7 +64,9 @@ internal static class RequestSentences
             + (AreCalls(chain.Run, causes) ? "calls" : "requests")
             + (workload is null || chain.Run.Workloads.Count == 1 ? "" : $" of {workload}")
             + (region is null ? "" : $" in region {region}");
-        string result = isSlow ? DescribeDelay(main) : "failed";
+        string result = isSlow
+            ? DescribeDelay(main.First().SlowAfter, causes.Max(one => one.Slowest))
+            : "failed";
         string first = Prose.Sentence(
             $"{CausesView.When(chain.Run, start, end)}{FaultOf(chain)}, {requests} {result}"
                 + Extent(reasons.Sum(CountOf) / CountOf(causes))
@@ -103,9 +105,8 @@ internal static class RequestSentences
     }
 
     /// <summary>The threshold for a slow request says little about one that took many times as long.</summary>
-    private static string DescribeDelay(IEnumerable<CauseOutcome> causes) =>
-        (causes.First().SlowAfter, causes.Max(one => one.Slowest)) is var (threshold, slowest)
-        && slowest > threshold * StallFactor
+    private static string DescribeDelay(SimDuration threshold, SimDuration slowest) =>
+        slowest > threshold * StallFactor
             ? $"took up to {Figures.Length(slowest)}"
             : $"took over {Figures.Length(threshold)}";
 
