@@ -14,7 +14,7 @@ public sealed partial class FileWriterTests
         // These write into a staging folder, or publish its files by renaming them.
         "Simulation.Cli/Stored/ResultFiller.cs",
         "Simulation.Cli/Sweeps/ClusterSecret.cs",
-        "Simulation.Experiments/Runs/LimitedEventLog.cs",
+        "Simulation.Experiments/Runs/EventLogRun.cs",
         "Simulation.Reports/Files/HistoryFiles.cs",
         "Simulation.Reports/Files/LatestLink.cs",
         "Simulation.Reports/Files/ResultPublisher.cs",

@@ -31,6 +31,7 @@ public sealed class CompressedHistoryTests : IDisposable
         ResultsFolder folder = new(_project.Site.PathOf("new"), "busy", "test")
         {
             IsLean = _ => true,
+            MayOmit = _ => true,
             LeanBytesMax = bytesMax,
         };
 

@@ -36,7 +36,7 @@ public sealed class OutputEstimateTests
             mebibytes,
             OutputEstimate.EstimateBytes(
                 scenario,
-                new StorageChoice(null, hasAllEvents ? null : EventsKept.None)
+                new StorageChoice(null, hasAllEvents ? EventsKept.All : EventsKept.None)
             ) / Mebibyte,
             tolerance: 2
         );
