@@ -47,7 +47,7 @@ update-import-validation() {
     return "$code"
 }
 
-# Rewrites the reference, and the summary of each scenario that has a folder in results/reports.
+# Rewrites the reference, the page of the comparison, and the summary of each scenario that has a folder in results/reports.
 update-results() {
     local folder files=()
     build_simlab
@@ -56,6 +56,7 @@ update-results() {
     done
     expect_exit 1 simlab run scenarios/hello-partition.yaml --out "$scratch/runs" --quiet --summary "$scratch/reports"
     simlab run "${files[@]}" --out "$scratch/runs" --quiet --summary "$scratch/reports"
+    simlab compare three-clouds --html results/comparison/three-clouds.html >/dev/null
     simlab list --reference "$scratch/reference"
     rm -r results/reports results/reference
     mv "$scratch/reports" "$scratch/reference" results

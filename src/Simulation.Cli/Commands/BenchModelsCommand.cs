@@ -19,7 +19,7 @@ internal sealed class BenchModelsCommand : Command
     public const string DefaultFolder = "results/throughput";
     private const string HelpText = """
         Measure what each consistency level costs in latency, availability, anomalies, traffic and capacity.
-        For the capacity of your own components, use 'simlab capacity FILE'.
+        To compare the levels in your own design, use 'simlab compare FILE'.
 
         Examples:
           simlab bench models --topology raft-across-three-clouds

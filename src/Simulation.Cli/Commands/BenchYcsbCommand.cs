@@ -17,7 +17,7 @@ internal sealed class BenchYcsbCommand : Command
 {
     private const string HelpText = """
         Simulate YCSB's workloads A, B, C and F on each product that has typical CPU costs.
-        For other hardware or settings, use 'simlab capacity' with the bundled scenario 'ycsb'.
+        For other hardware or settings, use 'simlab compare' or 'simlab capacity' with the bundled scenario 'ycsb'.
 
         Examples:
           simlab bench ycsb

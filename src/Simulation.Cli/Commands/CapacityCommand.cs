@@ -35,7 +35,8 @@ internal sealed class CapacityCommand : Command
         """;
 
     /// <summary>The usual number of runs in the search of one design, for the progress bar.</summary>
-    private const int TypicalRuns = 16;
+    private const int TypicalRuns = 12;
+    private const int TypicalRecoveryRuns = 4;
 
     private readonly Argument<string> _file = CommonOptions.WordArgument("FILE", "The scenario file.");
     private readonly Option<string?> _fault = new("--fault")
@@ -206,12 +207,8 @@ internal sealed class CapacityCommand : Command
         DerivedRuns runs
     )
     {
-        int started = Search([.. searches], runs, 0);
-        Search(
-            [.. searches.Select(search => search.StartRecoverySearch()).OfType<ILoadSearch>()],
-            runs,
-            started
-        );
+        LoadSearches.Run(searches, runs, TypicalRuns);
+        LoadSearches.Run(searches.Select(search => search.StartRecoverySearch()), runs, TypicalRecoveryRuns);
         DeterminismLayer.Release();
         bool showsSeed = _seeds.Read(parsed)?.Count > 1;
         CapacityReport report = new(
@@ -240,7 +237,7 @@ internal sealed class CapacityCommand : Command
         DerivedRuns runs
     )
     {
-        Search([.. searches], runs, 0);
+        LoadSearches.Run(searches, runs, TypicalRuns);
         DeterminismLayer.Release();
         CapacityOptions options = ReadOptions(parsed);
         SizingReport report = new(
@@ -337,28 +334,6 @@ internal sealed class CapacityCommand : Command
         string advice = Suggestion.DidYouMean(id, FaultsOf(designs[0]).Select(fault => fault.Id))
             ?? "use an id under 'faults', or one that 'simlab survey' prints";
         throw new CommandFailure(ExitCode.WrongCommand, $"--fault: unknown fault '{id}'; {advice}");
-    }
-
-    /// <summary>Advances all searches one step at a time, so that their runs share the cores.</summary>
-    /// <returns>The number of runs so far, including those that had been started before.</returns>
-    private static int Search(List<ILoadSearch> searches, DerivedRuns runs, int started)
-    {
-        while (!runs.IsStopped && searches.FindAll(search => !search.IsComplete) is { Count: > 0 } open)
-        {
-            List<IReadOnlyList<DerivedRun>> steps = open.ConvertAll(search => search.NextRuns());
-            runs.ExpectedCount =
-                started + (open.Count * Math.Max(TypicalRuns - (started / searches.Count), 3));
-            var outcomes = runs.Run([.. steps.SelectMany(one => one)], (_, result) => LoadSample.Of(result));
-            started += outcomes.Count;
-            int offset = 0;
-            foreach ((ILoadSearch search, IReadOnlyList<DerivedRun> own) in open.Zip(steps))
-            {
-                search.Record([.. outcomes.Skip(offset).Take(own.Count)]);
-                offset += own.Count;
-            }
-        }
-
-        return started;
     }
 
     private ExitCode Print(

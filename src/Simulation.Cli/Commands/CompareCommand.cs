@@ -7,6 +7,7 @@ using Simulation.Cli.Output;
 using Simulation.Experiments.Comparisons;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
+using Simulation.Experiments.Overviews;
 using Simulation.Experiments.Runs;
 using Simulation.Kernel.Determinism;
 using Simulation.Real;
@@ -22,12 +23,14 @@ namespace Simulation.Cli.Commands;
 internal sealed class CompareCommand : Command
 {
     private const string HelpText = """
-        Compare designs under the same seeds, and report which differences are statistically significant.
+        Compare designs in one table: their guarantees, capacity, latency, failures, downtime and cost.
+        With --baseline, --metric or --fail-on, report instead which differences are statistically significant.
 
         Examples:
+          simlab compare three-clouds --html three-clouds.html
+          simlab compare a.yaml b.yaml --only guarantees --only capacity
           simlab compare old.yaml new.yaml --fail-on 'p99 worse by 5%'
           simlab compare baseline.json new.yaml --fail-on 'any worse by 10%' -o junit
-          simlab compare scenarios/hello-partition.yaml --by protocol --seeds 5
           simlab compare hello-partition --by protocol --baseline multi-leader -o md
           simlab compare hello-partition --during cut --metric availability --metric 'max(staleness)'
           simlab compare old.yaml new.yaml --fail-on 'max(staleness) during power-cut worse by 10%'
@@ -39,6 +42,7 @@ internal sealed class CompareCommand : Command
     private readonly Argument<string[]> _inputs = CommonOptions.FilesArgument(
         "Scenario files, or stored results: run ids, results folders or result.json files."
     );
+    private readonly OverviewFlag _only = new();
     private readonly Option<string?> _byKey = new("--by")
     {
         Description = "Compare the values of this matrix key within one input.",
@@ -106,6 +110,7 @@ internal sealed class CompareCommand : Command
         Add(_inputs.WithScenarioNames().WithResultIds());
         Array.ForEach<Option>(
             [
+                _only.Option,
                 _byKey,
                 _seeds.Option,
                 _seedsMax,
@@ -143,6 +148,8 @@ internal sealed class CompareCommand : Command
         BatchRunner runner = _batch.Start(parsed, _shell, parsed.GetValue(_quiet));
         ScenarioInput reader = new(_shell);
         bool isReal = parsed.GetValue(_byKey) == WorldSampler.WorldKey;
+        ReportPrinter printer = _output.Read(parsed, _shell);
+        OverviewParts? parts = _only.Read(parsed, printer, inputs, isReal);
         List<ScenarioFile> files =
         [
             .. Enumerable
@@ -155,6 +162,11 @@ internal sealed class CompareCommand : Command
             return ExitCode.WrongInput;
         }
 
+        if (parts is { } sections)
+        {
+            return Tabulate(parsed, inputs, files, new(_laboratory, runner, files, sections), runner);
+        }
+
         string? by = parsed.GetValue(_byKey)
             ?? (inputs.Count == 1 && files is [var only] ? only.FindOnlyVariedKey() : null);
         SeedRounds rounds = PlanRounds(
@@ -164,6 +176,60 @@ internal sealed class CompareCommand : Command
         );
         return Compare(parsed, inputs, files, by, rounds, runner);
     }
+
+    /// <summary>Prints the table, which judges nothing. The runs as written also give the tables of significance.</summary>
+    private ExitCode Tabulate(
+        ParseResult parsed,
+        List<ComparedInput> inputs,
+        List<ScenarioFile> files,
+        OverviewBuilder builder,
+        BatchRunner runner
+    )
+    {
+        SelectedRuns selected = new(new([], during: null, []), inputs, files.Select(file => file.Scenario));
+        ScenarioSampler sampler = new(
+            _laboratory,
+            runner,
+            files.ConvertAll(file =>
+                file.Source with
+                {
+                    Metrics = [.. selected.Requests.Union(builder.Requests)],
+                }
+            ),
+            run => selected.Select(run) with { Written = WrittenRun.Of(run) }
+        );
+        if (sampler.AddSeeds(ChooseSeeds(parsed, _seeds.Read(parsed), inputs, files)) is { } invalid)
+        {
+            invalid.PrintProblems(_shell);
+            return ExitCode.WrongInput;
+        }
+
+        inputs = [.. inputs.Select((input, index) => input with { Runs = sampler.RunsOf(index) })];
+        RequireRuns(inputs);
+        ReportPrinter printer = _output.Read(parsed, _shell);
+        string? by = parsed.GetValue(_byKey) ?? (files is [{ VariedKeys: [var only] }] ? only : null);
+        bool hasSeveral = files is not [{ VariedKeys: [] }];
+        ComparisonSet? set =
+            hasSeveral || by is not null || parsed.GetValue(_baseline) is not null
+                ? SetOf(parsed, inputs, by)
+                : null;
+        bool showsTests = GlobalFlags.IsVerbose(parsed) || OverviewFlag.AsksForSignificance(parsed, printer);
+        bool isPartial = new OverviewPrinter(_shell, parsed, printer).Print(
+            builder,
+            files,
+            inputs,
+            showsTests ? set?.Comparisons ?? [] : []
+        );
+        bool lacksFault = inputs.Exists(input => input.Runs.Any(run => run.UnmetPrecondition is not null));
+        return isPartial ? _shell.Stop.Exit
+            : lacksFault ? ExitCode.Unknown
+            : ExitCode.Held;
+    }
+
+    private ComparisonSet SetOf(ParseResult parsed, List<ComparedInput> inputs, string? by) =>
+        by is null
+            ? ComparisonSet.AcrossInputs(inputs, parsed.GetValue(_baseline))
+            : ComparisonSet.ByKey(inputs[0].Runs, by, parsed.GetValue(_baseline));
 
     private SeedRounds PlanRounds(ParseResult parsed, List<ulong> seeds, bool areFixed)
     {
@@ -220,9 +286,7 @@ internal sealed class CompareCommand : Command
             }
 
             RequireRuns(inputs);
-            set = by is null
-                ? ComparisonSet.AcrossInputs(inputs, parsed.GetValue(_baseline))
-                : ComparisonSet.ByKey(inputs[0].Runs, by, parsed.GetValue(_baseline));
+            set = SetOf(parsed, inputs, by);
             checks =
                 selection.Rules.Count == 0
                     ? RegressionGate.CheckPreconditions(set)

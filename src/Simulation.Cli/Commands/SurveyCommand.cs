@@ -22,7 +22,7 @@ namespace Simulation.Cli.Commands;
 internal sealed class SurveyCommand : Command
 {
     private const string HelpText = """
-        Try every single failure, and rank the failures by their effect on each workload.
+        Try every single failure, and show the single points of failure, the outages and the lost writes.
 
         Each component goes down, hangs, slows down and loses a replica. Nodes are lost, and each zone, region
         and cloud is lost and cut off. The scenario's own faults are not injected. With failure rates under
@@ -59,7 +59,7 @@ internal sealed class SurveyCommand : Command
     );
     private readonly Option<bool> _all = CommonOptions.Flag(
         "--all",
-        "Print every row, not only the worst ones."
+        "Print every fault with the results of each workload, instead of the summary."
     );
     private readonly Option<bool> _list = CommonOptions.Flag(
         "--list",
@@ -137,7 +137,7 @@ internal sealed class SurveyCommand : Command
         ];
         SurveyRule[] rules = [.. RowRules(written).Select(text => SurveyRuleReader.Read(text, plans))];
         bool checksTarget = ChecksTarget(written, plans);
-        DerivedRuns runs = new(runner, _laboratory, SurveyRuleReader.Measuring(source, rules, plans));
+        DerivedRuns runs = new(runner, _laboratory, source);
         Surveyor surveyor = new(_laboratory, source, runs)
         {
             ShowsSeeds = seeds?.Count > 1,

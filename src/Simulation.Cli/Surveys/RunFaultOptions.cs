@@ -4,6 +4,7 @@ using Simulation.Cli.Invocation;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Experiments.Layouts;
+using Simulation.Experiments.Overviews;
 using Simulation.Experiments.Runs;
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel;
@@ -24,8 +25,8 @@ internal sealed class RunFaultOptions
     private readonly Option<string?> _fault = new("--fault")
     {
         Description =
-            "Repeat a row of 'simlab survey', such as store:slow or none. It replaces the scenario's faults, "
-            + "duration and expectations, except for consistency checks.",
+            "Repeat a row of 'simlab survey', such as store:slow or none, or with probe:WORKLOAD the test of "
+            + "guarantees in 'simlab compare'. It replaces the scenario's faults, duration and expectations, except for consistency checks.",
         HelpName = "ID",
     };
     private readonly Option<string?> _alternatives = new("--alternatives")
@@ -98,7 +99,19 @@ internal sealed class RunFaultOptions
                 SingleFault.None,
             ];
             known.AddRange(faults.Select(fault => fault.Id).Except(known, StringComparer.Ordinal).ToList());
-            SingleFault[] rows = [.. faults, .. PlaceFaults.OfEachNode(plan.Cell, census)];
+            SingleFault[] rows =
+            [
+                .. faults,
+                .. PlaceFaults.OfEachNode(plan.Cell, census),
+                .. from fault in faults
+                where fault.Node is not null
+                from replica in census.Of(fault.Component!)!
+                let moved = fault.MovedTo(replica.Node)
+                select moved with
+                {
+                    Aliases = [moved.PinnedId],
+                },
+            ];
             if (FindScenario(parsed, plan, id, rows) is { } found)
             {
                 PlannedRun derived = SurveyPlan.Load(laboratory, source, found.Document);
@@ -116,9 +129,19 @@ internal sealed class RunFaultOptions
             : throw FaultFilter.NoMatch("--fault", id, known);
     }
 
-    /// <summary>Returns the scenario of a survey's row or of a trial of <c>vary --survive</c>, or null.</summary>
+    /// <summary>Returns the scenario of a probe, a survey's row or a trial of <c>vary --survive</c>, or null.</summary>
     private TrialScenario? FindScenario(ParseResult parsed, SurveyPlan plan, string id, SingleFault[] rows)
     {
+        if (Array.Find(GuaranteeProbe.AllOf(plan.Cell), one => one.Id == id) is { } probe)
+        {
+            IgnoredOptions.Reject(
+                parsed,
+                $"cannot be combined with --fault {id}",
+                [.. All.Skip(1).Select(option => option.Name)]
+            );
+            return new(probe.ScenarioOf(plan.Original, OverviewDesign.TopologyOf(plan.Cell)), []);
+        }
+
         bool keepsExpectations = parsed.GetValue(_keepsExpectations);
         Requirements requirements = new(plan.Cell);
         if (
@@ -136,7 +159,10 @@ internal sealed class RunFaultOptions
             return keepsExpectations ? requirements.AddTo(row, times) : new(row, []);
         }
 
-        if (new LossScenarios(plan.Original, requirements).FindSequence(id, rows) is not { } trial)
+        if (
+            new LossScenarios(plan.Original, requirements, plan.Settings).FindSequence(id, rows)
+            is not { } trial
+        )
         {
             return null;
         }
@@ -144,7 +170,7 @@ internal sealed class RunFaultOptions
         IgnoredOptions.Reject(
             parsed,
             $"cannot be combined with --fault {id}, which has the times of 'vary --survive'",
-            [_alternatives.Name, .. _settings.All.Select(option => option.Name)]
+            [_alternatives.Name, "--slow", "--recover-for"]
         );
         YamlNode usual = plan.ScenarioFor(SingleFault.None, null).Find("expect")!;
         return keepsExpectations ? trial : new(trial.Document.With("expect", usual), []);

@@ -20,13 +20,14 @@ internal sealed class SurveySettingOptions
     );
     private readonly Option<SimDuration?> _start = CommonOptions.DurationOption(
         "--fault-at",
-        "The start of a fault of the survey. Default: after the warm-up, once all workloads have started.",
+        "The start of a fault of the survey. Default: after the warm-up, once all workloads have started, and "
+            + "later if older writes can be lost.",
         "T"
     );
     private readonly Option<SimDuration?> _window = CommonOptions.DurationOption(
         "--fault-for",
         "How long to measure a fault of the survey. The fault stays until the measured requests have ended. "
-            + "Default: at least 30s, and longer at low request rates.",
+            + "Default: at least 30s, and longer at low request rates or until an outage has ended.",
         "D"
     );
     private readonly Option<SimDuration?> _recovery = CommonOptions.DurationOption(

@@ -45,12 +45,21 @@ internal static class DatabaseGuarantee
             return group with { Models = isIsolated ? [Of(options)] : [] };
         }
 
-        // Only these models hold for several shards if they hold for each.
         return options.Shards == 1
             ? group
             : group with
             {
-                Models = [.. group.Models.Where(model => model is "linearizable" or "eventual")],
+                Models = [.. group.Models.SelectMany(AcrossShards)],
             };
     }
+
+    /// <summary>Returns what remains of a model if each shard has its own order. That is all about one key.</summary>
+    private static string[] AcrossShards(string model) =>
+        model switch
+        {
+            "linearizable" or "eventual" => [model],
+            "sequential" or "causal" or "session" => ["read-your-writes", "monotonic-reads"],
+            "consistent-prefix" => ["monotonic-reads"],
+            _ => [],
+        };
 }

@@ -34,6 +34,9 @@ internal sealed record Impact(double Share, double Seconds)
     /// <summary>Returns the destroyed writes if the repair takes the given number of seconds.</summary>
     public double WritesIn(double seconds) => Math.Max(0, Writes + (WritesPerSecond * seconds));
 
+    /// <summary>Returns the impact if the errors stop by themselves after the given number of seconds.</summary>
+    public Impact EndingAfter(double seconds) => this with { Share = 0, Seconds = DowntimeIn(seconds) };
+
     /// <summary>Returns the mean of several measurements.</summary>
     public static Impact MeanOf(IReadOnlyList<Impact> all) =>
         new(all.Average(one => one.Share), all.Average(one => one.Seconds))

@@ -16,6 +16,9 @@ internal sealed record OutageMeasurement(Impact Impact)
     /// <summary>The reason why the impact may be higher than measured, or null.</summary>
     public string? Gap { get; init; }
 
+    /// <summary>The impact if the outage ends right after the run, or null if it is known to last.</summary>
+    public Impact? Least { get; init; }
+
     /// <summary>Whether nothing was measured.</summary>
     public bool IsMissing { get; init; }
 

@@ -4,6 +4,7 @@ using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Language.Yaml;
 using Simulation.Reports;
+using Simulation.Reports.Surveys;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Loading;
@@ -23,17 +24,16 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
     /// <summary>Spreads four start times evenly over timers of 100 ms, 2 s, 10 s and 30 s.</summary>
     private static readonly SimDuration PhaseStep = 7_525.Milliseconds;
 
-    private static readonly SimDuration ShortWait = 60.Seconds;
-
-    /// <summary>Outlasts slow recoveries, such as the eviction of pods after five minutes.</summary>
-    private static readonly SimDuration LongWait = 10.Minutes;
-
-    /// <summary>Limits the wait for a failback, and for cached entries to expire.</summary>
-    private static readonly SimDuration TimerMax = 60.Minutes;
-
-    private readonly SimDuration _expiry = CacheExpiry.LongestIn(plan.Cell);
+    /// <summary>The RPO above which the start times are spread over that period instead.</summary>
+    private static readonly SimDuration TimerPeriodMax = 30.Seconds;
 
     private readonly Dictionary<OutageRun, OutageMeasurement[]> _results = [];
+
+    private readonly SimDuration _failBackDelay = new[]
+    {
+        FailBackDelayIn(ScenarioDocument.Parse(plan.Original.Resolved).Root),
+        Horizon.SilentTimerMax,
+    }.Min();
 
     private readonly SimDuration?[] _thinkTimes =
     [
@@ -48,41 +48,42 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
     public OutageMeasurement[] Baseline =>
         field ??= Measure([new OutageRun(SingleFault.None, Hold, Recovery)])[0];
 
-    private SimDuration Hold => plan.Settings.Window ?? (WaitOf(plan) + ExpiryWait);
+    /// <summary>The first observation. A slow workload needs longer to send enough requests.</summary>
+    private SimDuration Wait => new[] { SurveySchedule.PermanentWatchMin, plan.Schedule.Window / 2 }.Max();
 
-    private SimDuration LongHold => LongWait + ExpiryWait;
+    private SimDuration Hold => plan.Settings.Window ?? (Wait + plan.Horizon.ExpiryWatch);
 
-    /// <summary>The further wait that puts the last quarter of an observation after the expiry of caches.</summary>
-    private SimDuration ExpiryWait => new[] { _expiry, TimerMax }.Min().Scale(4, 3);
-
-    private SimDuration Recovery { get; } =
-        plan.Settings.Recovery
-        ?? WaitOf(plan)
-            + new[] { FailBackDelayIn(ScenarioDocument.Parse(plan.Original.Resolved).Root), TimerMax }.Min();
+    private SimDuration Recovery => plan.Settings.Recovery ?? (Wait + _failBackDelay);
 
     /// <summary>Returns the measurement of each workload for each failure.</summary>
-    public IReadOnlyList<MeasuredFailure> MeasureSingles(IReadOnlyList<RatedFailure> failures)
+    /// <param name="rows">The survey's rows, whose settled outages save the shorter runs.</param>
+    public IReadOnlyList<MeasuredFailure> MeasureSingles(
+        IReadOnlyList<RatedFailure> failures,
+        IReadOnlyList<SurveyRow> rows
+    )
     {
-        OutageRun[] first = [.. failures.Select(failure => RunOf(failure, Hold))];
-        OutageRun[] settled = WithRecovery([
-            .. failures
-                .Zip(first, Measure(first))
-                .Select(one =>
-                    plan.Settings.Window is null
-                    && one is { First.StopsEverything: false, Second.IsWhole: false }
-                    && (one.First.StopsComponent || one.Third.Any(seen => seen.Impact.Share > 0))
-                        ? RunOf(one.First, LongHold)
-                        : one.Second
-                ),
-        ]);
-        OutageRun[][] phases = [.. failures.Zip(settled, PhasesOf)];
-        Measure([.. phases.SelectMany(all => all)]);
+        Surveyed[] all =
+        [
+            .. failures.Select(failure => new Surveyed(
+                failure,
+                rows.FirstOrDefault(row => row.Fault == failure.Fault.Id || row.Fault == failure.Measured.Id)
+            )),
+        ];
+        OutageRun[] settled = Settle(
+            Array.ConvertAll(all, one => RunOf(one.Rated, FirstHoldOf(one))),
+            (index, run, seen) =>
+                IsOpen(all[index], run, seen) && plan.Horizon.After(run.Hold) is { } hold
+                    ? RunOf(all[index].Rated, hold)
+                    : null
+        );
+        OutageRun[][] phases = [.. all.Zip(settled, PhasesOf)];
+        Measure([.. phases.SelectMany(starts => starts)]);
         return
         [
-            .. failures.Zip(phases, (failure, all) =>
-                new MeasuredFailure(failure, Combine(all), new[] { Hold, all[0].Hold }.Max())
+            .. all.Zip(phases, (one, starts) =>
+                new MeasuredFailure(one.Rated, Combine(one, starts), new[] { Hold, starts[0].Hold }.Max())
                 {
-                    IsWhole = all[0].IsWhole,
+                    IsWhole = starts[0].IsWhole,
                 }
             ),
         ];
@@ -93,31 +94,30 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
         new(
             second.Rated.Injected,
             new[] { first.Hold, second.Hold }.Max(),
-            plan.Settings.Recovery ?? (WaitOf(plan) / 2)
+            plan.Settings.Recovery ?? (Wait / 2)
         )
         {
             Earlier = first.Rated.Injected,
             Delay = first.Hold - (first.Hold / 4),
-            Stagger = plan.Settings.Window ?? WaitOf(plan),
+            Stagger = plan.Settings.Window ?? Wait,
         };
 
     /// <summary>Returns the measurement of each workload for each pair.</summary>
+    /// <remarks>Most pairs that fail have lost a majority, so they wait only for the scenario's own timers.</remarks>
     public OutageMeasurement[][] MeasurePairs(OutageRun[] pairs) =>
-        Measure(
-            WithRecovery([
-                .. pairs.Zip(Measure(pairs), (run, seen) =>
-                    plan.Settings.Window is null && seen.Any(one => one.Impact.Remainder?.Share > 0)
-                        ? run with
-                        {
-                            Stagger = LongWait,
-                        }
-                        : run
-                ),
-            ])
-        );
-
-    /// <summary>Returns the shortest observation. A slow workload needs longer to send enough requests.</summary>
-    private static SimDuration WaitOf(SurveyPlan plan) => new[] { ShortWait, plan.Schedule.Window / 2 }.Max();
+        Measure(Settle(pairs, (_, run, seen) => plan.Settings.Window is not null ? null
+                : seen.Any(one => one.Impact.Share > 0)
+                && run.Hold < new[] { plan.Horizon.WrittenTimers, plan.Horizon.Limit }.Min()
+                    ? run with
+                    {
+                        Hold = plan.Horizon.Limit,
+                    }
+                : seen.Any(one => one.Impact.Remainder?.Share > 0) && run.Stagger < plan.Horizon.Limit
+                    ? run with
+                    {
+                        Stagger = plan.Horizon.Limit,
+                    }
+                : null));
 
     /// <summary>Returns the longest time for which the scenario delays a failback.</summary>
     private static SimDuration FailBackDelayIn(YamlNode node) =>
@@ -149,20 +149,41 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
         impact.Seconds > impact.DowntimeIn(failure.Repair.TotalSeconds) / 10
         && impact.Seconds * Math.Max(1, failure.PerYear) > NegligibleSeconds;
 
+    /// <summary>Returns the time whose last quarter follows the outage that the survey saw.</summary>
+    private SimDuration FirstHoldOf(Surveyed failure) =>
+        plan.Settings.Window is null && failure is { Rated.StopsEverything: false, Outage: { } seen }
+            ? new[] { Hold, seen.HasEnded ? ((int)(seen.Time.TotalSeconds * 1.5)).Seconds : seen.Time }.Max()
+            : Hold;
+
+    /// <summary>Returns whether requests still fail at the end of a hold, or may start to fail later.</summary>
+    private bool IsOpen(Surveyed failure, OutageRun run, OutageMeasurement[] seen) =>
+        plan.Settings.Window is null
+        && !run.IsWhole
+        && !failure.IsCertain
+        && (failure.Rated.StopsComponent || seen.Any(one => one.Impact.Share > 0));
+
     /// <summary>Returns the measurement of each workload over the start times of one failure.</summary>
-    private OutageMeasurement[] Combine(OutageRun[] phases)
+    private OutageMeasurement[] Combine(Surveyed failure, OutageRun[] phases)
     {
         OutageMeasurement[][] seen = Measure(phases);
+        OutageRun run = phases[0];
+        SimDuration expiry = CacheExpiry.LongestIn(plan.Cell);
         string? gap =
-            phases[0].IsWhole || _expiry <= phases[0].Hold.Scale(3, 4)
+            run.IsWhole || !plan.Horizon.CanHideFor(run.Hold)
                 ? null
-                : $"cached entries can hide it for {Figures.Length(_expiry)}; "
-                    + $"set --fault-for to at least {_expiry.Scale(3, 2)}";
+                : $"cached entries can hide it for {Figures.Length(expiry)}; "
+                    + $"set --fault-for to at least {expiry.Scale(3, 2)}";
+        bool mayEnd = IsOpen(failure, run, seen[0]) && !plan.Horizon.IsReachedBy(run.Hold);
         return
         [
             .. from workload in Enumerable.Range(0, seen[0].Length)
             let mean = OutageMeasurement.MeanOf(Array.ConvertAll(seen, phase => phase[workload]))
-            select mean.Impact.IsTotal ? mean : mean with { Gap = mean.Gap ?? gap },
+            select mean with
+            {
+                Gap = mean.Impact.IsTotal ? mean.Gap : mean.Gap ?? gap,
+                Least =
+                    mayEnd && mean.Impact.Share > 0 ? mean.Impact.EndingAfter(run.Hold.TotalSeconds) : null,
+            },
         ];
     }
 
@@ -171,25 +192,50 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
             ? new(failure.Measured, failure.Repair, Recovery) { IsWhole = true }
             : new(failure.Measured, hold, Recovery);
 
-    /// <summary>Gives more time to the runs that end before the system has recovered.</summary>
-    private OutageRun[] WithRecovery(OutageRun[] batch) =>
-        [
-            .. batch.Zip(Measure(batch), (run, seen) =>
-                plan.Settings.Recovery is null && seen.Any(one => one.IsStillDown)
+    /// <summary>Repeats each run until neither its failure nor its recovery touches an edge that can move.</summary>
+    /// <param name="extend">Returns the run at an index with a longer failure, or null.</param>
+    private OutageRun[] Settle(
+        OutageRun[] batch,
+        Func<int, OutageRun, OutageMeasurement[], OutageRun?> extend
+    )
+    {
+        OutageRun Next(OutageRun run, int index, OutageMeasurement[] seen) =>
+            extend(index, run, seen)
+            ?? (
+                plan.Settings.Recovery is null
+                && seen.Any(one => one.IsStillDown)
+                && plan.Horizon.After(run.Recovery) is { } longer
                     ? run with
                     {
-                        Recovery = run.Recovery + LongWait,
+                        Recovery = longer,
                     }
                     : run
-            ),
-        ];
+            );
+
+        OutageMeasurement[][] results = Measure(batch);
+        OutageRun[] next = [.. batch.Select((run, index) => Next(run, index, results[index]))];
+        return next.SequenceEqual(batch) ? batch : Settle(next, extend);
+    }
 
     /// <summary>Repeats a run at other start times if it destroys writes or its failover matters.</summary>
-    private OutageRun[] PhasesOf(RatedFailure failure, OutageRun run) =>
-        run.Hold <= Hold + plan.Schedule.Overrun
-        && Measure([run])[0].Any(one => one.Impact.Writes > 0 || FailoverMatters(failure, one.Impact))
-            ? [.. Enumerable.Range(0, Phases).Select(phase => run with { Delay = PhaseStep * phase })]
+    private OutageRun[] PhasesOf(Surveyed failure, OutageRun run)
+    {
+        OutageRun[] Spread(SimDuration first, SimDuration step) =>
+            [.. Enumerable.Range(0, Phases).Select(phase => run with { Delay = first + (step * phase) })];
+
+        if (failure.Row?.Rpo is { HasEnded: true, Time: var period } && period > TimerPeriodMax)
+        {
+            SimDuration step = ((int)(period.TotalMilliseconds / Phases)).Milliseconds;
+            return Spread(step / 2, step);
+        }
+
+        return
+            run.Hold <= Hold + plan.Schedule.Overrun
+            && Measure([run])[0]
+                .Any(one => one.Impact.Writes > 0 || FailoverMatters(failure.Rated, one.Impact))
+            ? Spread(SimDuration.Zero, PhaseStep)
             : [run];
+    }
 
     private OutageMeasurement[][] Measure(OutageRun[] batch)
     {
@@ -268,5 +314,23 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
                 repair + times.Recovery + plan.Schedule.Overrun
             )
             .Without(Assumptions.Key, "check");
+    }
+
+    /// <summary>A failure with its row of the survey, or null if it has none.</summary>
+    private sealed record Surveyed(RatedFailure Rated, SurveyRow? Row)
+    {
+        /// <summary>The worst outage that could end without a repair, or null if the survey did not watch it.</summary>
+        public SettledTime? Outage =>
+            Row is { Scale: FaultScale.Part }
+                ? SettledTime.Worst(
+                    Row.Cells.SelectMany(cell => cell.Effects.Take(1), (_, one) => one.Outage)
+                        .Where(one => one is not { State: Settlement.Permanent })
+                )
+                : null;
+
+        /// <summary>Whether the workloads that still fail have no server left.</summary>
+        public bool IsCertain =>
+            Rated.StopsEverything
+            || (Row is { Scale: FaultScale.Part, Outage.State: Settlement.Permanent, Cells: [_] });
     }
 }

@@ -25,7 +25,7 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
             return survey;
         }
 
-        runs.ExpectedCount += targets.Sum(RunCountOf);
+        runs.Runner.ExpectMore(targets.Sum(RunCountOf));
         SurveyVariant[] variants =
         [
             .. survey.Variants.Zip(targets, (variant, target) =>
@@ -111,7 +111,7 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
         MeasuredFailure[] failures =
         [
             .. runner
-                .MeasureSingles(rated.Failures)
+                .MeasureSingles(rated.Failures, variant.Rows)
                 .Select(one =>
                     one with
                     {
@@ -121,10 +121,10 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
         ];
         OutageMeasurement[] baseline = WithoutDoubtful(runner.Baseline, variant, SingleFault.None.Id);
         FailurePairs pairs = new(runner, failures);
-        YearlyModel[] Models() =>
-            [.. baseline.Select((one, index) => ModelOf(failures, one.Impact, pairs, index))];
+        YearlyModel[] Models(Func<OutageMeasurement, Impact> impactOf) =>
+            [.. baseline.Select((one, index) => ModelOf(failures, impactOf, one.Impact, pairs, index))];
 
-        pairs.Measure(Models(), plan.Cell.Options.Availability!.Pairs);
+        pairs.Measure(Models(one => one.Impact), plan.Cell.Options.Availability!.Pairs);
         (string Fault, OutageMeasurement Seen)[] SeenBy(int workload) =>
             [
                 (YearlyContributor.Baseline, baseline[workload]),
@@ -138,10 +138,11 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
         {
             Workloads =
             [
-                .. Models()
+                .. Models(one => one.Least ?? one.Impact)
+                    .Zip(Models(one => one.Impact))
                     .Select(
-                        (model, index) =>
-                            FiguresOf(variant, index, model, year.BudgetSeconds, rated.Gaps, SeenBy(index))
+                        (models, index) =>
+                            FiguresOf(variant, index, models, year.BudgetSeconds, rated.Gaps, SeenBy(index))
                     )
                     .Where((_, index) => !plan.Cell.Workloads[index].IsJob()),
             ],
@@ -153,7 +154,7 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
     private static YearlyFigures FiguresOf(
         SurveyVariant variant,
         int workload,
-        YearlyModel model,
+        (YearlyModel Least, YearlyModel Most) models,
         double budgetSeconds,
         IEnumerable<YearlyGap> unmatched,
         (string Fault, OutageMeasurement Seen)[] measured
@@ -166,17 +167,19 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
             where one.Seen.Gap is not null
             select new YearlyGap(one.Fault, one.Seen.Gap!),
         ];
-        Interval Limit(Interval bounds) => gaps.Length == 0 ? bounds : bounds with { Most = null };
+        Interval Bounds(Func<YearlyModel, Interval> figure) =>
+            new(figure(models.Least).Least, gaps.Length == 0 ? figure(models.Most).Most : null);
 
         return new(
             variant.Workloads[workload].Name,
-            Limit(model.Downtime),
-            Limit(model.MissProbabilityFor(budgetSeconds)),
-            model.Contributors,
+            Bounds(model => model.Downtime),
+            Bounds(model => model.MissProbabilityFor(budgetSeconds)),
+            models.Least.Contributors,
             gaps
         )
         {
-            HasOpenPairs = model.OpenPairs.Count > 0,
+            HasOpenPairs = models.Most.OpenPairs.Count > 0,
+            Unsettled = [.. measured.Where(one => one.Seen.Least is not null).Select(one => one.Fault)],
             AreWritesKnown =
                 gaps.Length == 0
                 && measured.All(one => one.Seen.AreWritesKnown)
@@ -198,6 +201,7 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
 
     private static YearlyModel ModelOf(
         MeasuredFailure[] failures,
+        Func<OutageMeasurement, Impact> impactOf,
         Impact baseline,
         FailurePairs pairs,
         int workload
@@ -209,7 +213,7 @@ internal sealed class YearlySurveyor(DerivedRuns runs, FaultFilter filter)
                     one.Rated.Entry,
                     one.Rated.PerYear,
                     one.Rated.Repair.TotalSeconds,
-                    one.Workloads[workload].Impact
+                    impactOf(one.Workloads[workload])
                 )
                 {
                     IsPlanned = one.Rated.IsPlanned,

@@ -39,7 +39,7 @@ internal sealed record CapacityFault(string Id, Func<YamlMap[]> Entries, SimDura
             );
         }
 
-        SurveySettings settings = new(null, null, null);
+        SurveySettings settings = SurveySettings.Default;
         SurveyPlan survey = new(design, settings);
         ReplicaCensus census = survey.TakeCensus(laboratory, source, runner)
             ?? throw new CommandFailure(runner.Stop.Exit, $"{runner.Stop.Reason} before the fault was found");

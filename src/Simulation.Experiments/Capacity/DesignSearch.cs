@@ -6,40 +6,9 @@ using Simulation.Reports.Capacity;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Evidence;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Experiments.Capacity;
-
-/// <summary>The part of a run's result that a capacity search needs.</summary>
-internal sealed record LoadSample(LoadOutcome Load, double EventsPerSecond, bool HasIdleFault)
-{
-    /// <summary>Why none of the run's faults was applied, or null.</summary>
-    public string? WhyNotApplied { get; private init; }
-
-    /// <summary>The known gap because of which the real product may serve the load worse, or null.</summary>
-    public string? Gap { get; private init; }
-
-    /// <summary>The reasons of all gaps that the run met, including those that make the capacity too low.</summary>
-    public IReadOnlyList<string> GapReasons { get; private init; } = [];
-
-    /// <summary>What the models assumed in the run.</summary>
-    public IReadOnlyList<AssumptionOutcome> Assumptions { get; private init; } = [];
-
-    /// <summary>Extracts the sample from a run that measured its load.</summary>
-    public static LoadSample Of(RunResult run) =>
-        new(
-            run.Load!,
-            run.EventCount / run.Duration.TotalSeconds,
-            run.Faults is [.., { TouchedNothing: true, IsAutomation: false }]
-        )
-        {
-            Assumptions = run.Assumptions,
-            GapReasons = [.. run.MetricDoubts.Select(one => one.Because)],
-            WhyNotApplied = EvidenceRule.WhyNoFaultWasApplied(run),
-            Gap = ClaimJudge.FindGap(Claim.GoodService, run.MetricDoubts)?.Because,
-        };
-}
 
 /// <summary>The capacity search of one design. The other designs do not affect its steps.</summary>
 internal sealed class DesignSearch : ILoadSearch
@@ -81,7 +50,10 @@ internal sealed class DesignSearch : ILoadSearch
         (_design, _cell, _options) = (design, design.Scenario!, options);
         _scenario = new LoadScenario(design, fault);
         _criterion = new LoadCriterion(_cell, options);
-        _length = new RunLength(_cell.Options.Duration, _criterion.SmallestBudget, options.Measured);
+        _length = new RunLength(_cell.Options.Duration, _criterion.SmallestBudget, options.Measured)
+        {
+            IsShort = options.IsRough,
+        };
         _bracket = new LoadBracket(_scenario.WrittenRate);
         _doubts = new DesignDoubts(_cell);
         _whyUnknown = _doubts.WhyUntestable(_scenario, _criterion, fault is null ? options.Fault : null);
@@ -215,6 +187,18 @@ internal sealed class DesignSearch : ILoadSearch
         };
     }
 
+    /// <summary>Starts the runs that fill in the curve below the capacity. Returns null without a capacity.</summary>
+    public ILoadSearch? StartCurve()
+    {
+        DerivedRun RunAt(double rate)
+        {
+            var (settling, measured) = _length.Of(new Probe(rate, IsPrecise: false), _bracket);
+            return new(_design, _scenario.At(rate, settling, measured, 0), CapacityText.Rate(rate));
+        }
+
+        return Result(null).HasNumber ? new LoadCurve(_bracket, _criterion, RunAt) : null;
+    }
+
     /// <summary>Returns what is known so far.</summary>
     /// <param name="stopReason">Why the search was stopped, or null if it was not.</param>
     public DesignCapacity Result(string? stopReason)
@@ -233,6 +217,11 @@ internal sealed class DesignSearch : ILoadSearch
             WrittenRate = _scenario.WrittenRate,
             Criterion = _criterion.Describe(),
             Reason = reason,
+            HasNoLimit =
+                isUnknown
+                && _whyUnknown is null
+                && _bracket is { High: null, Low: { } low }
+                && !low.Busiest.Any(),
             ExtrapolatedRate =
                 verdict == CapacityVerdict.AtLeast && IsComplete
                     ? LoadBracket.CpuLimitOf(_bracket.Low!)
@@ -388,7 +377,7 @@ internal sealed class DesignSearch : ILoadSearch
                 + $"transactions of {one.Name} abort. The limit is set by --max-aborts.";
         }
 
-        if (low.Requests < RunLength.QuickRequests && IsComplete)
+        if (low.Requests < RunLength.QuickRequests && IsComplete && !_options.IsRough)
         {
             yield return $"Only {low.Requests} requests were measured at the sustained load. Raise --for "
                 + "to get a more precise result.";

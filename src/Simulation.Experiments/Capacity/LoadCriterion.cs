@@ -24,6 +24,9 @@ internal sealed record CapacityOptions(
     /// <summary>The highest acceptable fraction of a workload's transactions that abort.</summary>
     public Ratio? AbortsMax { get; init; }
 
+    /// <inheritdoc cref="RunLength.IsShort"/>
+    public bool IsRough { get; init; }
+
     /// <summary>The duration of the stall from which a design should recover. Zero skips that search.</summary>
     public SimDuration? Stall { get; init; }
 

@@ -18,6 +18,10 @@ internal sealed class RunLength(SimDuration writtenDuration, double smallestBudg
     private const double AllowedBadRequests = 20;
     private const double SecondsMin = 1.2;
     private const double FirstSecondsMin = 9;
+    private const double ShortSeconds = 3;
+
+    /// <summary>The factor by which a short run may have fewer requests.</summary>
+    private const double ShortDivisor = 15;
 
     /// <summary>
     /// The number of events that limits a run at a low load, in which heartbeats and timers dominate.
@@ -25,6 +29,9 @@ internal sealed class RunLength(SimDuration writtenDuration, double smallestBudg
     private const double EventsMax = 2_000_000;
 
     private double? _idleEventsPerSecond;
+
+    /// <summary>Whether each load is measured for 3 s, unless long delays or few requests need more.</summary>
+    public bool IsShort { get; init; }
 
     /// <summary>Records a run's events per simulated second, which is an upper bound for the idle system.</summary>
     public void Observe(double eventsPerSecond) =>
@@ -55,9 +62,16 @@ internal sealed class RunLength(SimDuration writtenDuration, double smallestBudg
             Math.Min(EventsMax / _idleEventsPerSecond ?? 0, 7 * 86_400)
         );
         double seconds = fixedLength?.TotalSeconds
-            ?? Math.Max(
-                Math.Min(requests / rate, longest),
-                Math.Max(SecondsMin, 4 * delay ?? FirstSecondsMin)
+            ?? (
+                IsShort
+                    ? Math.Max(
+                        Math.Min(requests / ShortDivisor / rate, longest),
+                        Math.Max(ShortSeconds, 4 * delay ?? 0)
+                    )
+                    : Math.Max(
+                        Math.Min(requests / rate, longest),
+                        Math.Max(SecondsMin, 4 * delay ?? FirstSecondsMin)
+                    )
             );
         return (FromSeconds(Math.Max(seconds / 4, 1.5 * delay ?? 0)), FromSeconds(seconds));
     }

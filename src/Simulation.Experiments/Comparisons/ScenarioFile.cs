@@ -17,10 +17,8 @@ internal sealed record ScenarioFile(int Index, ScenarioSource Source, LoadedScen
                 isNamed ? design with { Cell = [new("file", Source.Path), .. design.Cell] } : design
             );
 
-    /// <summary>Returns the only matrix key of the file that has several values.</summary>
-    public string FindOnlyVariedKey()
-    {
-        string[] keys =
+    /// <summary>The matrix keys that have several values.</summary>
+    public string[] VariedKeys =>
         [
             .. Scenario
                 .Runs.SelectMany(run => run.Cell)
@@ -29,6 +27,11 @@ internal sealed record ScenarioFile(int Index, ScenarioSource Source, LoadedScen
                 .Where(values => values.Count() > 1)
                 .Select(values => values.Key),
         ];
+
+    /// <summary>Returns the only matrix key of the file that has several values.</summary>
+    public string FindOnlyVariedKey()
+    {
+        string[] keys = VariedKeys;
         return keys.Length == 1
             ? keys[0]
             : throw new CommandFailure(

@@ -242,7 +242,7 @@ internal sealed class DesignLayouts
     private PassingChange WithDowntime(Proposal proposal, PassingChange change)
     {
         TrialPlan trials = _tester.PlanOf(proposal);
-        SurveyPlan plan = new(trials.Layout.Run, new SurveySettings(null, null, null));
+        SurveyPlan plan = new(trials.Layout.Run, SurveySettings.Default);
         IEnumerable<SingleFault> rated = SingleFault
             .AllOf(plan.Cell, trials.Census, plan.Settings.AddedTime)
             .Where(fault => RatedRows.EntryOf(fault, plan.Cell.Options.Availability!) is not null);

@@ -59,7 +59,7 @@ internal sealed class LayoutTester(DesignRuns runs, SearchGoal goal)
         }
 
         SimTime start =
-            SimTime.Zero + SurveySchedule.Of(runs.Original.Scenario!, new(null, null, null)).Start;
+            SimTime.Zero + SurveySchedule.Of(runs.Original.Scenario!, SurveySettings.Default).Start;
         DerivedOutcome<ReplicaCensus>[] censuses = runs.TakeCensus(start, valid.ConvertAll(WithoutFaults));
         List<(LayoutRecord, TrialChecker)> screens = [];
         foreach ((LoadedLayout layout, DerivedOutcome<ReplicaCensus> census) in valid.Zip(censuses))
@@ -207,33 +207,60 @@ internal sealed class LayoutTester(DesignRuns runs, SearchGoal goal)
             },
         ];
 
+    /// <summary>Runs trials until their results have settled. A record's baseline precedes its later trials.</summary>
     private void Run(List<(LayoutRecord Record, TrialChecker Checker)> batch)
     {
-        List<DerivedOutcome<PlannedRun>> loaded = batch.ConvertAll(one =>
-            runs.Plan(one.Checker.Scenario.Document, one.Checker.Trial.Condition, one.Checker.Metrics)
+        DerivedOutcome<TrialRun>[] first = Execute(batch.ConvertAll(one => one.Checker));
+        foreach (
+            ((LayoutRecord record, TrialChecker checker), DerivedOutcome<TrialRun> run) in batch.Zip(first)
+        )
+        {
+            record.Outcomes.Add(Settle(checker, run, record.Baseline));
+            record.Baseline ??= checker.Trial == TrialPlan.Healthy ? run.Value?.Recovery : null;
+        }
+    }
+
+    /// <summary>Returns the outcome of a trial's last run, or of an earlier one that passed with a larger RPO.</summary>
+    private TrialOutcome Settle(
+        TrialChecker checker,
+        DerivedOutcome<TrialRun> result,
+        TrialRecovery? baseline
+    )
+    {
+        if (result.Value is not { } run)
+        {
+            return checker.Unfinished(result.Problem!);
+        }
+
+        TrialOutcome outcome = checker.OutcomeOf(run, baseline);
+        if (checker.Repeat(run, outcome) is not { } next)
+        {
+            return outcome;
+        }
+
+        TrialOutcome later = Settle(next, Execute([next])[0], baseline);
+        return outcome.Rejections is [] && later.Rejections is [] && outcome.Rpo > later.Rpo
+            ? outcome
+            : later;
+    }
+
+    private DerivedOutcome<TrialRun>[] Execute(List<TrialChecker> checkers)
+    {
+        List<DerivedOutcome<PlannedRun>> loaded = checkers.ConvertAll(one =>
+            runs.Plan(one.Scenario.Document, one.Trial.Condition, one.Metrics)
         );
-        int[] valid = [.. Enumerable.Range(0, batch.Count).Where(index => loaded[index].Value is not null)];
+        int[] valid =
+        [
+            .. Enumerable.Range(0, checkers.Count).Where(index => loaded[index].Value is not null),
+        ];
         Queue<DerivedOutcome<TrialRun>> finished = new(
             runs.Trials.Run(
                 [.. valid.Select(index => loaded[index].Value!)],
-                (index, run) => batch[valid[index]].Checker.Summarize(run),
+                (index, run) => checkers[valid[index]].Summarize(run),
                 (_, options) => options with { Recovery = RecoveryChecks.Undecided }
             )
         );
-        foreach (
-            ((LayoutRecord record, TrialChecker checker), DerivedOutcome<PlannedRun> plan) in batch.Zip(
-                loaded
-            )
-        )
-        {
-            (TrialRun? run, string? problem) = plan.Value is null
-                ? new(null, plan.Problem)
-                : finished.Dequeue();
-            record.Outcomes.Add(
-                run is null ? checker.Unfinished(problem!) : checker.OutcomeOf(run, record.Baseline)
-            );
-            record.Baseline ??= checker.Trial == TrialPlan.Healthy ? run?.Recovery : null;
-        }
+        return [.. loaded.Select(plan => plan.Value is null ? new(null, plan.Problem) : finished.Dequeue())];
     }
 
     private sealed record LoadedLayout(

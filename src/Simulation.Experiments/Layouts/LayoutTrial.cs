@@ -1,5 +1,6 @@
 using Simulation.Experiments.Surveys;
 using Simulation.Experiments.Variations;
+using Simulation.Reports;
 using Simulation.Results.Running;
 
 namespace Simulation.Experiments.Layouts;
@@ -62,6 +63,12 @@ internal sealed record LayoutTrial(TrialKind Kind, FailingPlace? Place = null)
     /// <summary>The seed if it is not that of the search, and otherwise null.</summary>
     public ulong? Seed { get; init; }
 
+    /// <summary>The start and the window if an edge of the trial has moved, and otherwise null.</summary>
+    public SurveySettings? Times { get; init; }
+
+    /// <summary>Whether the start moves until the run shows the worst RPO.</summary>
+    public bool MovesStart { get; init; }
+
     /// <summary>The id of the file's outage that moves to <see cref="Place"/>, or null.</summary>
     public string? OutageId { get; init; }
 
@@ -82,7 +89,8 @@ internal sealed record LayoutTrial(TrialKind Kind, FailingPlace? Place = null)
             string events = Kind switch
             {
                 TrialKind.Healthy => "without any fault",
-                TrialKind.Lost => $"if {Place} is lost",
+                TrialKind.Lost => $"if {Place} is lost"
+                    + (Times?.Start is { } start ? $" at {Figures.Length(start)}" : ""),
                 TrialKind.CutOffThenLost or TrialKind.LongCutThenLost =>
                     $"if {Place} is cut off and then lost",
                 TrialKind.CutOffThenHealed => $"if {Place} is cut off and returns",

@@ -10,7 +10,12 @@ using Simulation.Scenarios.Yaml;
 namespace Simulation.Experiments.Layouts;
 
 /// <summary>Derives the scenarios in which one place of a layout fails, with the times of a survey.</summary>
-internal sealed class LossScenarios(PlannedRun layout, Requirements requirements)
+/// <param name="times">The start and the window if an edge has moved, or null.</param>
+internal sealed class LossScenarios(
+    PlannedRun layout,
+    Requirements requirements,
+    SurveySettings? times = null
+)
 {
     /// <summary>The mode in the id with which <c>simlab run --fault</c> plays <see cref="CutOffThenLost"/>.</summary>
     public const string CutOffThenLostMode = "cut-off+lost";
@@ -22,15 +27,6 @@ internal sealed class LossScenarios(PlannedRun layout, Requirements requirements
     private const double CutWrites = 6;
     private const double CutSecondsMin = 2;
     private const double CutSecondsMax = 30;
-
-    /// <summary>The fraction of writes in a workload without a <c>mix</c>.</summary>
-    private const double UsualWriteFraction = 0.3;
-
-    /// <summary>Covers the default failover of all products that need no operator.</summary>
-    private static readonly SimDuration OutageMin = 45.Seconds;
-
-    /// <summary>Covers such a failover, a consumer's session timeout after it, and the time to catch up.</summary>
-    private static readonly SimDuration BacklogMin = 120.Seconds;
 
     /// <summary>The time that the measurement needs to see that an outage has ended.</summary>
     private static readonly SimDuration Confirmation = 13.Seconds;
@@ -51,15 +47,18 @@ internal sealed class LossScenarios(PlannedRun layout, Requirements requirements
         "jitter",
     ];
 
-    private readonly SurveyPlan _plan = new(layout, new SurveySettings(null, null, null));
+    private readonly SurveyPlan _plan = new(layout, times ?? SurveySettings.Default);
 
-    /// <summary>The time from a fault to the end of the load. It outlasts every limit on an outage.</summary>
-    public SimDuration Length =>
-        requirements
-            .OutageLimits.Append(
-                _plan.Cell.Components.Any(one => one.WorksInBackground) ? BacklogMin : OutageMin
-            )
-            .Max() + Confirmation;
+    /// <summary>The limit on an outage if the file has none. It covers all failovers that need no operator.</summary>
+    public static SimDuration OutageMin => 45.Seconds;
+
+    public SurveyPlan Plan => _plan;
+
+    /// <summary>The time from a fault to the end of the load.</summary>
+    public SimDuration Length => (times?.Window + _plan.Schedule.Recovery) ?? FirstLength;
+
+    /// <summary>The length before any edge has moved. It outlasts every limit on an outage.</summary>
+    private SimDuration FirstLength => requirements.OutageLimits.Append(OutageMin).Max() + Confirmation;
 
     /// <summary>The requests per second of the workloads that have a rate.</summary>
     public double Rate =>
@@ -77,9 +76,7 @@ internal sealed class LossScenarios(PlannedRun layout, Requirements requirements
     {
         get
         {
-            double writesPerSecond = Steady.Sum(one =>
-                SurveySchedule.RateOf(_plan.Cell, one) * WriteFractionOf(one)
-            );
+            double writesPerSecond = SurveySchedule.WriteRateOf(_plan.Cell);
             double seconds = writesPerSecond > 0 ? CutWrites / writesPerSecond : 0;
             return ((int)Math.Round(Math.Clamp(seconds, CutSecondsMin, CutSecondsMax))).Seconds;
         }
@@ -139,7 +136,7 @@ internal sealed class LossScenarios(PlannedRun layout, Requirements requirements
     /// <summary>The cut outlasts a failover, so that both sides may have had a leader when it heals.</summary>
     public TrialScenario CutOffThenHealed(FailingPlace place) =>
         Derive(
-            [(CutOf(place), Start, Start + Length - Confirmation)],
+            [(CutOf(place), Start, Start + FirstLength - Confirmation)],
             CutId,
             Start + Length,
             AveragedUntil(Start)
@@ -180,18 +177,22 @@ internal sealed class LossScenarios(PlannedRun layout, Requirements requirements
     /// <param name="loss">The survey's row for the loss of the trial's place, or null.</param>
     public string[]? ArgumentsFor(TrialKind kind, PlaceFailure? loss)
     {
-        string[] keep = requirements.KeepsAny ? ["--keep-expect"] : [];
+        SurveySettings given =
+            kind == TrialKind.Lost
+                ? _plan.Settings with
+                {
+                    Window = Length - _plan.Schedule.Recovery,
+                }
+                : _plan.Settings;
+        string[] keep =
+        [
+            .. given.Arguments(),
+            .. requirements.KeepsAny ? ["--keep-expect"] : Array.Empty<string>(),
+        ];
         return (kind, loss) switch
         {
             (TrialKind.OwnRun or TrialKind.OwnFaults, _) => [],
-            (TrialKind.Lost, not null) =>
-            [
-                "--fault",
-                loss.Id,
-                "--fault-for",
-                $"{Length - _plan.Schedule.Recovery}",
-                .. keep,
-            ],
+            (TrialKind.Lost, not null) => ["--fault", loss.Id, .. keep],
             (TrialKind.CutOffThenLost or TrialKind.LongCutThenLost, not null) =>
             [
                 "--fault",
@@ -225,11 +226,6 @@ internal sealed class LossScenarios(PlannedRun layout, Requirements requirements
 
         return null;
     }
-
-    private static double WriteFractionOf(WorkloadOptions workload) =>
-        workload.Mix is { } mix
-            ? (mix.Write.Millionths + mix.Cas.Millionths + mix.Delete.Millionths) / 1e6
-            : UsualWriteFraction;
 
     private SingleFault LossOf(FailingPlace place) => new(LossId, "", place.Loss);
 

@@ -49,6 +49,9 @@ internal sealed class Requirements(ScenarioCell cell)
     /// <summary>Whether any expectation depends on the load.</summary>
     public bool LimitsService => Carried.Any(one => !DataClaims.IsAboutData(ClaimOf(one)));
 
+    /// <summary>Whether an expectation allows some lost writes, so that their number or age decides it.</summary>
+    public bool LimitsLosses => UnderFailure.Any(one => ClaimOf(one) is { MeasuresLosses: true, Limit: > 0 });
+
     /// <summary>The expectations that allow no lost write.</summary>
     public IEnumerable<PlannedExpectation> NoLoss =>
         UnderFailure.Where(one => DataClaims.ForbidsLoss(ClaimOf(one)));

@@ -88,6 +88,9 @@ internal sealed class Survival(
             Survival = new(level, latencyLabel, _whyNot.Count > 0 ? _whyNot : ChooseWhyNot(explains: false))
             {
                 Expectations = Describe(designs.SelectMany(one => one.Cell.Expectations)),
+                AssumedOutageMax = designs.All(one => new Requirements(one.Cell).OutageLimits.Any())
+                    ? null
+                    : LossScenarios.OutageMin,
                 LeftOut = Describe(designs.SelectMany(one => new Requirements(one.Cell).LeftOut)),
             },
         };

@@ -1,3 +1,4 @@
+using Simulation.Experiments.Surveys;
 using Simulation.Experiments.Variations;
 using Simulation.Kernel.Time;
 using Simulation.Reports;
@@ -16,15 +17,24 @@ internal sealed record TrialRun(
     TrialRecovery? Recovery,
     CostOutcome? Cost,
     bool HasNoFault
-);
+)
+{
+    /// <summary>Whether work was waiting when the run ended.</summary>
+    public bool EndsWithBacklog { get; init; }
+
+    /// <summary>The period whose writes were lost, or null unless the trial's start moves.</summary>
+    public LostPeriod? Loss { get; init; }
+}
 
 /// <summary>Turns the run of one trial into the reasons against its layout.</summary>
 /// <param name="latency">The expression of the latency that the report shows.</param>
 internal sealed class TrialChecker(TrialPlan plan, LayoutTrial trial, string latency)
 {
     private static readonly MetricRequest Rto = new("rto");
-    private static readonly MetricRequest Rpo = new("rpo");
+    private static readonly MetricRequest Rpo = LostPeriod.Metric;
     private static readonly MetricRequest LostWrites = new("lost_writes");
+
+    private readonly LossScenarios _timed = plan.ScenariosOf(trial);
 
     public LayoutTrial Trial => trial;
 
@@ -45,19 +55,50 @@ internal sealed class TrialChecker(TrialPlan plan, LayoutTrial trial, string lat
     private IEnumerable<(MetricRequest Request, Claim Claim)> Limits =>
         plan.Requirements.Limits.Where(one => one.Request.HasWindow == (trial.Kind == TrialKind.Healthy));
 
-    private string NoRecovery =>
-        $"does not recover within {Figures.Length(plan.Scenarios.Length)} {trial.Condition}";
+    private string NoRecovery => $"does not recover within {Figures.Length(_timed.Length)} {trial.Condition}";
 
     public TrialRun Summarize(RunResult run) =>
         new(
             new(run),
-            trial.NeedsRecovery || trial == TrialPlan.Healthy
-                    ? new(run, plan.Scenarios.RecoveryPeriodOf(trial.Kind))
+            trial.NeedsRecovery || trial == TrialPlan.Healthy ? new(run, _timed.RecoveryPeriodOf(trial.Kind))
                 : trial.TestsLoad ? new(run, (SimDuration.Zero, run.Duration - Drain))
                 : null,
             run.Cost,
             EvidenceRule.WhyNoFaultWasApplied(run) is not null
-        );
+        )
+        {
+            EndsWithBacklog = run.Backlogs.Any(one => one.Levels is [.., > BacklogTimeline.InFlightMax]),
+            Loss = trial.MovesStart ? LostPeriod.Of(run, Cell, _timed.Start) : null,
+        };
+
+    /// <summary>Returns the checker of the next run if the outcome touches an edge that can move, or null.</summary>
+    /// <remarks>An outage is not watched for longer, because the trial already outlasts every limit on it.</remarks>
+    public TrialChecker? Repeat(TrialRun run, TrialOutcome outcome)
+    {
+        SurveySettings times = trial.Times ?? SurveySettings.Default;
+        bool restsOnBacklog =
+            trial is { TestsLoad: false, Place: not null, Kind: not TrialKind.OwnOutageMoved }
+            && run.EndsWithBacklog
+            && outcome.Rto is not double.PositiveInfinity
+            && outcome.Rejections.Any(one => one.Component is not null || one.Kind == DropKind.Unknown);
+        if (restsOnBacklog && plan.Scenarios.Plan.Horizon.After(_timed.Length) is { } length)
+        {
+            times = times with { Window = length - _timed.Plan.Schedule.Recovery };
+            return new(plan, trial with { Times = times }, latency);
+        }
+
+        return outcome.Rejections is [] && run.Loss?.NextStart(_timed.Start, plan.Scenarios.Plan) is { } start
+            ? new(
+                plan,
+                trial with
+                {
+                    Times = times with { Start = start },
+                    MovesStart = start > _timed.Start,
+                },
+                latency
+            )
+            : null;
+    }
 
     /// <summary>Returns the outcome of a run that did not finish or could not be loaded.</summary>
     public TrialOutcome Unfinished(string problem) =>
@@ -97,6 +138,17 @@ internal sealed class TrialChecker(TrialPlan plan, LayoutTrial trial, string lat
         if (FindBacklog(run.Recovery, baseline) is { } backlog)
         {
             AddBacklog(rejections, backlog);
+        }
+
+        if (
+            run.Loss is { TouchesStart: true } loss
+            && loss.NextStart(_timed.Start, plan.Scenarios.Plan) is null
+        )
+        {
+            string reason = $"it loses the writes of over {Figures.Length(loss.Rpo)}";
+            rejections.Add(
+                new(DropKind.Unknown, RejectionCause.NoVerdict, Caveat.Untested(trial.Condition, reason).Text)
+            );
         }
 
         return new(
@@ -158,9 +210,7 @@ internal sealed class TrialChecker(TrialPlan plan, LayoutTrial trial, string lat
     /// <summary>Returns the work that is not done although the clients are served, or null.</summary>
     private BacklogOutcome? FindBacklog(TrialRecovery? recovery, TrialRecovery? baseline)
     {
-        // A store may collect writes for a long time on purpose.
-        bool IsOfWork(BacklogOutcome backlog) =>
-            ComponentGraph.Find(Cell.Components, backlog.Component) is { Kind.HoldsData: false };
+        bool IsOfWork(BacklogOutcome backlog) => BacklogTimeline.IsOfWork(backlog, Cell);
         if (trial.TestsLoad)
         {
             return recovery!.BacklogsGrowingAtEnd.FirstOrDefault(IsOfWork);

@@ -136,21 +136,35 @@ internal sealed class TrialPlan
             : [];
         return
         [
+            .. from one in outcomes
+            where
+                Requirements.LimitsLosses
+                && one is { Trial: { Kind: TrialKind.Lost, Load: TrialLoad.Written, Seed: null }, Rpo: > 0 }
+            select one.Trial with
+            {
+                Times = null,
+                MovesStart = true,
+            },
             .. loaded.Select(one => one with { Load = TrialLoad.Raised }),
             .. WithSeeds(healthy, CloseSteadySeedCount),
             .. WithSeeds(worst, CloseSeedCount),
         ];
     }
 
+    /// <summary>Returns the scenarios with the times of a trial.</summary>
+    public LossScenarios ScenariosOf(LayoutTrial trial) =>
+        trial.Times is null ? Scenarios : new(Layout.Run, Requirements, trial.Times);
+
     public TrialScenario ScenarioOf(LayoutTrial trial)
     {
+        LossScenarios timed = ScenariosOf(trial);
         TrialScenario AsWritten(ScenarioDocument own) => new(own, Layout.Run.Scenario!.Expectations);
         TrialScenario scenario = trial.Kind switch
         {
             TrialKind.Healthy => Scenarios.Healthy(),
-            TrialKind.Lost => Scenarios.Lost(trial.Place!),
-            TrialKind.CutOffThenLost or TrialKind.LongCutThenLost => Scenarios.CutOffThenLost(trial.Place!),
-            TrialKind.CutOffThenHealed => Scenarios.CutOffThenHealed(trial.Place!),
+            TrialKind.Lost => timed.Lost(trial.Place!),
+            TrialKind.CutOffThenLost or TrialKind.LongCutThenLost => timed.CutOffThenLost(trial.Place!),
+            TrialKind.CutOffThenHealed => timed.CutOffThenHealed(trial.Place!),
             TrialKind.LostFromStart => Scenarios.LostFromStart(trial.Place!),
             TrialKind.OwnOutageMoved => AsWritten(Scenarios.OwnOutageIn(trial.Place!)),
             _ => AsWritten(ScenarioDocument.Parse(_runs.Plan(_proposal.Candidate, trial.Seed).Resolved)),
@@ -172,7 +186,9 @@ internal sealed class TrialPlan
             .FirstOrDefault(one =>
                 ServersIn(trial.Place!).Any(node => one.Includes((node.Name, node.Place)))
             );
-        return trial.Load != TrialLoad.Raised && Scenarios.ArgumentsFor(trial.Kind, loss) is { } arguments
+        return
+            trial.Load != TrialLoad.Raised
+            && ScenariosOf(trial).ArgumentsFor(trial.Kind, loss) is { } arguments
             ? _runs.CommandOf(_proposal.Candidate, trial.Seed, arguments)
             : null;
     }

@@ -9,9 +9,6 @@ namespace Simulation.Experiments.Layouts;
 /// <param name="period">The time from the loss to the end of the load.</param>
 internal sealed class TrialRecovery(RunResult run, (SimDuration Start, SimDuration End) period)
 {
-    /// <summary>A backlog that grows at a constant rate doubles in the second half of a run.</summary>
-    private const double GrowthMax = 1.5;
-
     /// <summary>The time for which requests must succeed to end an outage, as for the RTO.</summary>
     private static readonly SimDuration Confirmation = 5.Seconds;
 
@@ -27,12 +24,7 @@ internal sealed class TrialRecovery(RunResult run, (SimDuration Start, SimDurati
 
     /// <summary>The backlogs that grow throughout the run, and so are no baseline.</summary>
     public IEnumerable<BacklogOutcome> GrowingBacklogs =>
-        from timeline in _backlogs
-        let levels = timeline.Backlog.Levels
-        let early = levels.Take(levels.Count / 2).DefaultIfEmpty().Max()
-        let late = levels.TakeLast(levels.Count / 10).DefaultIfEmpty().Min()
-        where late > (GrowthMax * early) + BacklogTimeline.InFlightMax
-        select timeline.Backlog;
+        _backlogs.Where(one => one.IsGrowing).Select(one => one.Backlog);
 
     /// <summary>The backlogs that still grow when the load ends, whatever it was before.</summary>
     public IEnumerable<BacklogOutcome> BacklogsGrowingAtEnd =>

@@ -60,6 +60,9 @@ internal sealed class BatchRunner(StopRule stop)
     /// <summary>The expected number of runs in all batches, for the progress.</summary>
     public int ExpectedCount { get; set; }
 
+    /// <summary>Expects a number of runs after those of the batches so far, instead of any earlier guess.</summary>
+    public void ExpectMore(int count) => ExpectedCount = _plannedCount + count;
+
     /// <summary>Executes runs, and returns their measurements in the same order. An unfinished run has null.</summary>
     /// <param name="runs">The runs. They start in this order.</param>
     /// <param name="measure">Reduces a result to what the caller keeps. It is called on the run's thread.</param>

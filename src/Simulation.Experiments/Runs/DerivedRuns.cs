@@ -1,5 +1,6 @@
 using Simulation.Experiments.Lab;
 using Simulation.Language.Problems;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Scenarios.Yaml;
 
@@ -9,7 +10,11 @@ namespace Simulation.Experiments.Runs;
 /// <param name="Original">The run that was copied. The copy needs the same isolation.</param>
 /// <param name="Scenario">The changed scenario, without a matrix.</param>
 /// <param name="Label">The text that the progress bar shows.</param>
-internal sealed record DerivedRun(PlannedRun Original, ScenarioDocument Scenario, string Label);
+internal sealed record DerivedRun(PlannedRun Original, ScenarioDocument Scenario, string Label)
+{
+    /// <summary>The metrics that the run measures besides those of its expectations.</summary>
+    public IReadOnlyList<MetricRequest> Metrics { get; init; } = [];
+}
 
 /// <summary>The outcome of a <see cref="DerivedRun"/>. Both values are null if the run was cancelled.</summary>
 /// <param name="Value">The measurement of the run, or null if it did not finish.</param>
@@ -75,7 +80,12 @@ internal sealed class DerivedRuns(BatchRunner runner, ILaboratory laboratory, Sc
     {
         DerivedOutcome<T> LoadAndRun(int index, RunWishes options)
         {
-            LoadedScenario loaded = Load(runs[index].Scenario);
+            LoadedScenario loaded = laboratory.Load(
+                SourceOf(source, runs[index].Scenario) with
+                {
+                    Metrics = [.. source.Metrics, .. runs[index].Metrics],
+                }
+            );
             options = options with { RecordsCauses = false };
             return loaded.Found.FirstOrDefault(one => one.Severity == ProblemSeverity.Error) is { } error
                 ? new(null, error.Message)

@@ -19,6 +19,14 @@ internal sealed record BacklogTimeline(
     /// <summary>The number of undelivered messages that can be in flight by chance.</summary>
     public const int InFlightMax = 10;
 
+    /// <summary>A backlog that grows at a constant rate doubles in the second half of a run.</summary>
+    private const double GrowthMax = 1.5;
+
+    /// <summary>Whether the backlog grows throughout its run, and so is no baseline.</summary>
+    public bool IsGrowing =>
+        Backlog.Levels.TakeLast(Backlog.Levels.Count / 10).DefaultIfEmpty().Min()
+        > (GrowthMax * Backlog.Levels.Take(Backlog.Levels.Count / 2).DefaultIfEmpty().Max()) + InFlightMax;
+
     /// <summary>The time that the backlog took to drain, or null before it is compared with the baseline.</summary>
     public SurveyRecovery? Recovery { get; private init; }
 
@@ -31,6 +39,10 @@ internal sealed record BacklogTimeline(
         let end = Backlog.Step * (step.Index + 1)
         where end > Period.Start && end <= Period.End
         select (end - Period.Start, step.Item);
+
+    /// <summary>Returns whether a backlog is work to do. A store may collect writes for long on purpose.</summary>
+    public static bool IsOfWork(BacklogOutcome backlog, ScenarioCell cell) =>
+        ComponentGraph.Find(cell.Components, backlog.Component) is { Kind.HoldsData: false };
 
     /// <summary>
     /// Returns the workloads that feed a component: those that reach it or its sources, and of these the ones that
@@ -51,9 +63,10 @@ internal sealed record BacklogTimeline(
     /// <summary>Adds the time after which the backlog stays near its highest level in the baseline.</summary>
     public BacklogTimeline RelativeTo(IEnumerable<BacklogTimeline> baseline)
     {
+        // The period of a repeated run can follow the end of the baseline.
         double usual = baseline
             .Where(one => one.Backlog.Name == Backlog.Name)
-            .SelectMany(one => (one with { Period = Period }).Steps)
+            .SelectMany(one => (Period.Start < one.Period.End ? one with { Period = Period } : one).Steps)
             .Select(step => step.Level)
             .DefaultIfEmpty()
             .Max();

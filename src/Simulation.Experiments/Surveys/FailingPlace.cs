@@ -1,4 +1,5 @@
 using Simulation.Kernel.Topologies;
+using Simulation.Reports.Surveys;
 using static Simulation.Scenarios.Yaml.ScenarioDocument;
 
 namespace Simulation.Experiments.Surveys;
@@ -11,7 +12,7 @@ namespace Simulation.Experiments.Surveys;
 internal sealed record FailingPlace(string Level, string Name, string Selector, string Outage)
 {
     /// <summary>The levels, from the narrowest to the widest.</summary>
-    public static IReadOnlyList<string> Levels { get; } = ["node", "zone", "region", "cloud"];
+    public static IReadOnlyList<string> Levels => FailedPlace.Levels;
 
     /// <summary>The keys of the fault that stops its servers. Its clients keep running.</summary>
     public string Loss => $"{Outage}, clients: spared";

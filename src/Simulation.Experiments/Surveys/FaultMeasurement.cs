@@ -22,11 +22,46 @@ internal sealed record FaultMeasurement(
     IReadOnlyList<string> Broken
 )
 {
+    /// <summary>The baseline's error rate from which chance decides the RTO, which allows 1%.</summary>
+    private const double UsualErrorsMax = 0.005;
+
+    private static readonly MetricRequest Rto = new("rto");
+
+    /// <summary>The time without failures that shows the end of an outage.</summary>
+    private static readonly SimDuration QuietPeriod = 5.Seconds;
+
     /// <summary>The values of the metrics that rules add.</summary>
     public IReadOnlyList<(MetricRequest Request, MetricValue Value)> Metrics { get; private init; } = [];
 
+    /// <summary>The same values in the longest run.</summary>
+    public IReadOnlyList<(MetricRequest Request, MetricValue Value)> OutageMetrics { get; init; } = [];
+
+    /// <summary>The same values in the run with the largest RPO.</summary>
+    public IReadOnlyList<(MetricRequest Request, MetricValue Value)> LossMetrics { get; init; } = [];
+
+    /// <summary>The settings that repeat the longest run, or null before the trial has settled.</summary>
+    public SurveySettings? OutageTimes { get; init; }
+
+    /// <summary>The same for the run with the largest RPO.</summary>
+    public SurveySettings? LossTimes { get; init; }
+
+    /// <summary>The time from the fault until all backlogs have drained, or null without backlogs.</summary>
+    public SettledTime? CaughtUp { get; init; }
+
+    /// <summary>The period whose writes this run lost, or null if it has no RPO.</summary>
+    public LostPeriod? Loss { get; private init; }
+
+    /// <summary>The largest RPO of all runs, or null if it is unknown.</summary>
+    public SettledTime? Rpo { get; init; }
+
+    /// <summary>The time for which cached entries can hide the fault, or null if no run was too short.</summary>
+    public SimDuration? HiddenFor { get; init; }
+
+    /// <summary>The error rate of each workload in the last quarter of the watch.</summary>
+    public IReadOnlyList<double> LastErrorRatios { get; private init; } = [];
+
     /// <summary>The backlogs, such as consumer lag.</summary>
-    public IReadOnlyList<BacklogTimeline> Backlogs { get; private init; } = [];
+    public IReadOnlyList<BacklogTimeline> Backlogs { get; init; } = [];
 
     /// <summary>For each workload, the violated models whose checks have the severity <c>warn</c>.</summary>
     private IReadOnlyList<string[]> Tolerated { get; init; } = [];
@@ -34,11 +69,13 @@ internal sealed record FaultMeasurement(
     /// <summary>The recovery period of each workload.</summary>
     private IReadOnlyList<RecoveryTimeline> Timelines { get; init; } = [];
 
-    /// <summary>The measured window of each workload, in which a failover can end the outage.</summary>
-    private IReadOnlyList<RecoveryTimeline> Windows { get; init; } = [];
+    /// <summary>The watch of each workload, in which a failover can end the outage.</summary>
+    private IReadOnlyList<(RecoveryTimeline Timeline, SimDuration? Rto)> Watches { get; init; } = [];
 
-    /// <summary>The request for the RTO, which every run of a survey measures.</summary>
-    public static MetricRequest Rto { get; } = new("rto");
+    /// <summary>The time from the fault until the repair or the end of the load.</summary>
+    private (SimDuration Start, SimDuration End) Watch { get; init; }
+
+    private bool IsPermanent { get; init; }
 
     /// <summary>The time of the run at which the RTO ended, or null if it did not.</summary>
     private SimDuration? OutageEnd { get; init; }
@@ -53,7 +90,7 @@ internal sealed record FaultMeasurement(
     public string? Obstacle { get; private init; }
 
     /// <inheritdoc cref="RunResult.MetricDoubts"/>
-    public IReadOnlyList<MetricDoubt> MetricDoubts { get; private init; } = [];
+    public IReadOnlyList<MetricDoubt> MetricDoubts { get; init; } = [];
 
     /// <summary>The differences from the real products that the run met and that withhold no verdict.</summary>
     public IReadOnlyList<string> Differences { get; private init; } = [];
@@ -62,12 +99,16 @@ internal sealed record FaultMeasurement(
     public IReadOnlyList<string> StoppedComponents { get; private init; } = [];
 
     /// <summary>The background work that was not done, or null if the run had none.</summary>
-    public LostWork? LostWork { get; private init; }
+    public LostWork? LostWork { get; init; }
 
     /// <summary>
     /// The transfers on the connections of applications during the window, by the component at each end.
     /// </summary>
     public ILookup<string, int>? Transfers { get; private init; }
+
+    /// <summary>Returns the metrics that every run of a survey measures.</summary>
+    public static IEnumerable<MetricRequest> RequestsFor(ScenarioCell cell) =>
+        [Rto, LostPeriod.Metric, .. cell.Workloads.Select(one => Rto with { Workload = one.Name })];
 
     /// <summary>Measures the requests that started in the window of a schedule.</summary>
     public static FaultMeasurement Of(
@@ -76,7 +117,7 @@ internal sealed record FaultMeasurement(
         SurveySchedule schedule,
         SingleFault fault
     ) =>
-        new(
+        new FaultMeasurement(
             [
                 .. run.Workloads.Select(workload =>
                     EffectOf(ModelsOf(run, cell, workload), workload, schedule)
@@ -100,13 +141,6 @@ internal sealed record FaultMeasurement(
                     schedule.RecoveryPeriodOf(fault)
                 )),
             ],
-            Windows =
-            [
-                .. run.Workloads.Select(one => new RecoveryTimeline(
-                    one.Requests.ForRecovery(),
-                    (schedule.Start, schedule.End)
-                )),
-            ],
             Backlogs =
             [
                 .. run.Backlogs.Select(one => new BacklogTimeline(
@@ -116,7 +150,7 @@ internal sealed record FaultMeasurement(
                 )),
             ],
             Metrics = run.RequestedMetrics,
-            OutageEnd = schedule.Start + RtoOf(run),
+            OutageEnd = schedule.Start + RtoOf(run, workload: null),
             PendingCount = run.Writes.Sum(one => one.Pending ?? 0),
             LostWork = LostWorkOf(run, schedule),
             Tolerated =
@@ -128,7 +162,7 @@ internal sealed record FaultMeasurement(
                         .ToArray()
                 ),
             ],
-        };
+        }.WithWatch(run, cell, schedule, fault);
 
     /// <summary>
     /// Adds the recovery times, and ignores the models that the scenario does not require and that even the baseline
@@ -140,6 +174,11 @@ internal sealed record FaultMeasurement(
         return this with
         {
             Backlogs = backlogs,
+            CaughtUp = SettledTime.Worst(
+                from backlog in Backlogs
+                let drain = (backlog with { Period = Watch }).RelativeTo(baseline.Backlogs).Recovery!
+                select drain.IsComplete ? new(drain.Time) : Unfinished
+            ),
             Workloads =
             [
                 .. from one in Workloads.Index()
@@ -156,9 +195,8 @@ internal sealed record FaultMeasurement(
                     ),
                     ClientRecovery = Timelines[one.Index]
                         .RelativeTo(baseline.Timelines[one.Index], OutageEnd),
-                    EarlyRecovery = SurveyCell.ErrorsDiffer(one.Item, baseline.Workloads[one.Index])
-                        ? Windows[one.Index].RelativeTo(baseline.Windows[one.Index])
-                        : null,
+                    Outage = OutageOf(one.Index, baseline),
+                    IsPermanent = IsPermanent,
                 },
             ],
             LostWork =
@@ -171,8 +209,73 @@ internal sealed record FaultMeasurement(
         };
     }
 
-    private static SimDuration? RtoOf(RunResult run) =>
-        run.RequestedMetrics.FirstOrDefault(one => one.Request == Rto).Value.Value is { } rto
+    private SettledTime Unfinished => new(Watch.End - Watch.Start, Settlement.Unknown);
+
+    private FaultMeasurement WithWatch(
+        RunResult run,
+        ScenarioCell cell,
+        SurveySchedule schedule,
+        SingleFault fault
+    )
+    {
+        SimDuration length = schedule.WatchOf(fault);
+        (SimDuration Start, SimDuration End) watch = (schedule.Start, schedule.Start + length);
+
+        // The requests that are in flight at the end of the load have no outcome yet.
+        SimDuration last =
+            fault.IsPermanent && schedule.Overrun < length / 2 ? length - schedule.Overrun : length;
+        SurveySchedule lastQuarter = schedule with
+        {
+            Start = watch.Start + last - (last / 4),
+            Window = last / 4,
+        };
+        return this with
+        {
+            Watch = watch,
+            IsPermanent = fault.IsPermanent,
+            Watches =
+            [
+                .. run.Workloads.Select(one =>
+                    (new RecoveryTimeline(one.Requests.ForRecovery(), watch), RtoOf(run, one.Name))
+                ),
+            ],
+            LastErrorRatios = [.. run.Workloads.Select(one => ErrorRatioOf(one, lastQuarter))],
+            Loss = LostPeriod.Of(run, cell, schedule.Start),
+        };
+    }
+
+    /// <summary>Returns the RTO, unless only the repair ended the outage or the baseline has too many errors.</summary>
+    private SettledTime? OutageOf(int workload, FaultMeasurement baseline)
+    {
+        (RecoveryTimeline timeline, SimDuration? rto) = Watches[workload];
+        bool isNoisy = baseline.Workloads[workload].ErrorRatio >= UsualErrorsMax;
+        return timeline.RelativeTo(baseline.Watches[workload].Timeline) is not { } seen ? null
+            : !isNoisy && rto is { } time && (IsPermanent || Watch.Start + time + QuietPeriod <= Watch.End)
+                ? new(time)
+            : seen.IsComplete && (isNoisy || !IsPermanent) ? new(seen.Time)
+            : Unfinished;
+    }
+
+    private static double ErrorRatioOf(WorkloadOutcome workload, SurveySchedule period)
+    {
+        (int sent, int failed) = (0, 0);
+        foreach (
+            TimedRequest request in workload
+                .Requests.ForRecovery()
+                .InvokedIn(SimTime.Zero + period.Start, SimTime.Zero + period.End)
+        )
+        {
+            (sent, failed) = (sent + 1, failed + (request.IsAnswered ? 0 : 1));
+        }
+
+        return sent == 0 ? 0 : (double)failed / sent;
+    }
+
+    private static SimDuration? RtoOf(RunResult run, string? workload) =>
+        run
+            .RequestedMetrics.FirstOrDefault(one => one.Request == Rto with { Workload = workload })
+            .Value.Value
+            is { } rto
             ? new SimDuration((long)rto)
             : null;
 

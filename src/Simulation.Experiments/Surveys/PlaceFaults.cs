@@ -33,7 +33,7 @@ internal static class PlaceFaults
     /// has none, because traces do not show which processes share a machine.
     /// </summary>
     public static IEnumerable<SingleFault> OfNodes(ScenarioCell cell, ReplicaCensus census) =>
-        AlikeNodes(cell, census).Select(alike => OfNode(alike.Nodes[0], alike.Tenants));
+        RatedRows.NodeGroups(cell, census).Select(alike => OfNode(alike.Nodes[0], alike.Tenants));
 
     /// <summary>Returns the loss of each server, including those that a survey leaves out as alike.</summary>
     public static IEnumerable<SingleFault> OfEachNode(ScenarioCell cell, ReplicaCensus census) =>

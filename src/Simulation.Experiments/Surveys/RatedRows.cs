@@ -21,13 +21,7 @@ internal static class RatedRows
         cell.Options.Availability is not { } options
             ? []
             : NodeGroups(cell, census)
-                .SelectMany(alike =>
-                    new[]
-                    {
-                        PlaceFaults.OfNode(alike.Nodes[0], alike.Tenants),
-                        RestartOf(alike.Nodes[0], alike.Tenants),
-                    }
-                )
+                .Select(alike => RestartOf(alike.Nodes[0], alike.Tenants))
                 .Concat(OfPlaces(cell, census))
                 .ExceptBy(usual.Select(fault => fault.Id), fault => fault.Id, StringComparer.Ordinal)
                 .Where(fault => EntryOf(fault, options) is not null);

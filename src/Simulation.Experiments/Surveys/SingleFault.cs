@@ -1,5 +1,6 @@
 using Simulation.Kernel.Time;
 using Simulation.Language.Format;
+using Simulation.Reports.Surveys;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
 using static Simulation.Scenarios.Yaml.ScenarioDocument;
@@ -32,6 +33,16 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
 
     /// <summary>The kind of the failure of a place, and the id of any other.</summary>
     public string Kind => Failure?.Kind ?? Id;
+
+    /// <summary>The part of the system that fails.</summary>
+    public FaultScale Scale =>
+        Keys.Length == 0 ? FaultScale.None
+        : Whole is not null ? FaultScale.Whole
+        : Failure?.Mode is PlaceFailure.CutOff or PlaceFailure.Partitioned ? FaultScale.CutOff
+        : FaultScale.Part;
+
+    /// <summary>What fails with all its replicas and how, or null for any other fault.</summary>
+    public WholeFailure? Whole { get; private init; }
 
     /// <summary>Whether every replica of <see cref="Component"/> crashes or hangs.</summary>
     public bool StopsAllReplicas { get; private init; }
@@ -74,6 +85,7 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
         {
             Component = component,
             StopsAllReplicas = true,
+            Whole = new(component, "down"),
         };
 
     /// <summary>Returns the failure of a place.</summary>
@@ -108,12 +120,16 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
                         )
                     : []
             ),
+            .. cell.Components.SelectMany(component => OfArbiter(component.Name, cell, census)),
             .. PartsByServer(cell, census).SelectMany(parts => OfShared(parts, census, slow)),
             .. PlaceFaults.OfNodes(cell, census),
             .. PlaceFaults.Of(cell, census),
         ];
         return FaultAliases.Add(cell, [.. faults, .. RatedRows.Besides(faults, cell, census)]);
     }
+
+    /// <summary>The id that selects the same replica at any time, although another may then be the busiest.</summary>
+    public string PinnedId => Node is null ? Id : $"{Id}@{Node}";
 
     /// <summary>Returns the same failure of the replica on another node.</summary>
     public SingleFault MovedTo(string node) =>
@@ -125,6 +141,33 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
 
     private static string KeysOfReplica(string component, bool hangs, string selector) =>
         $"inject: {(hangs ? "pause" : "crash")}, service: {Quote(component)}, {selector}replicas: 1";
+
+    /// <summary>Returns the failures of all members of a store's arbiter, unless that is a component.</summary>
+    private static IEnumerable<SingleFault> OfArbiter(
+        string store,
+        ScenarioCell cell,
+        ReplicaCensus census
+    ) =>
+        from hangs in (bool[])[false, true]
+        where
+            census.HasArbiter(store)
+            && !cell.Options.Assumptions.Any(one =>
+                one.Marks == AssumptionMark.Arbiter && Assumptions.ComponentOf(one, cell) == store
+            )
+        let mode = hangs ? "hung" : "down"
+        select new SingleFault(
+            $"{store}:arbiter-{mode}",
+            $"every member of the arbiter of {store} {(hangs ? "stops responding" : "crashes")}",
+            KeysOfArbiter(store, hangs)
+        )
+        {
+            Component = store,
+            MakesCallersWait = hangs,
+            Whole = new($"{store}'s arbiter", mode),
+        };
+
+    private static string KeysOfArbiter(string store, bool hangs) =>
+        $"inject: {(hangs ? "pause" : "crash")}, service: {Quote(store)}, roles: [{ReplicaCensus.ArbiterRole}]";
 
     private static string[] StoresArbitratedBy(string component, ScenarioCell cell) =>
         [
@@ -141,8 +184,7 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
         new(
             $"{Id}:{store}",
             Description,
-            $"inject: {(MakesCallersWait ? "pause" : "crash")}, service: {Quote(store)}, roles: [arbiter]"
-                + (Node is null ? "" : $", nodes: [{Quote(Node)}]")
+            KeysOfArbiter(store, MakesCallersWait) + (Node is null ? "" : $", nodes: [{Quote(Node)}]")
         )
         {
             Component = store,
@@ -193,6 +235,7 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
                     Description = $"1 of {nodes.Length} replicas of {name}, on {node}, crashes",
                     Keys = $"{Down(name).Keys}, nodes: [{Quote(node)}]",
                     StopsAllReplicas = false,
+                    Whole = null,
                 };
             yield return OnNode(parts.Key) with
             {
@@ -217,6 +260,7 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
             Id = $"{component}:hung",
             Description = $"{component} stops responding",
             Keys = $"inject: pause, {service}",
+            Whole = new(component, "hung"),
             MakesCallersWait = true,
         };
         yield return down with
@@ -225,6 +269,7 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
             Description = $"{component} takes {slow} longer for each request",
             Keys = $"inject: slow-service, {service}, add: {slow}",
             IsSlow = true,
+            Whole = new(component, "slow"),
             StopsAllReplicas = false,
             MakesCallersWait = true,
         };

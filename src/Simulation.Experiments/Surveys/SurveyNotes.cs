@@ -71,6 +71,20 @@ internal static class SurveyNotes
         }
     }
 
+    /// <summary>Returns what the runs of a fault leave out.</summary>
+    public static IEnumerable<string> LimitsOf(SingleFault fault, FaultMeasurement run)
+    {
+        if (fault.Scope is { } scope)
+        {
+            yield return $"injected only into the {scope}";
+        }
+
+        if (run.HiddenFor is { } expiry)
+        {
+            yield return $"cached entries can hide errors for {SettledTime.Format(expiry)}; raise --fault-for to see them";
+        }
+    }
+
     /// <summary>Returns a note if no request can reach the failed component, and null otherwise.</summary>
     public static string? UnreachedNote(SurveyPlan plan, SingleFault fault) =>
         fault.Component is not null
@@ -83,7 +97,7 @@ internal static class SurveyNotes
             : null;
 
     /// <summary>Explains each notation that a cell uses.</summary>
-    public static IEnumerable<string> LegendOf(IReadOnlyList<SurveyRow> rows, SurveySchedule schedule)
+    public static IEnumerable<string> LegendOf(IReadOnlyList<SurveyRow> rows)
     {
         (Func<SurveyCell, bool> IsUsedBy, string Text)[] legend =
         [
@@ -93,15 +107,6 @@ internal static class SurveyNotes
                     + "but some may fail with the real ones."
             ),
             (cell => cell.HasOpenRange, "'+' marks a range whose upper end may be higher."),
-            (
-                cell => cell.NeverRecovers,
-                $"'never' means no lasting recovery within {schedule.Recovery} of the repair, or within "
-                    + $"{schedule.Window + schedule.Recovery} of a permanent loss. Use --recover-for to wait longer."
-            ),
-            (
-                cell => cell.RecoversEarly,
-                "'*' marks a recovery before the repair, timed from the start of the fault."
-            ),
             (
                 cell => cell.Effects.Any(one => !one.AreAllLossesKnown),
                 "Lost writes are unknown, or a lower bound, if any run of a row cannot account for every write, "
@@ -151,6 +156,9 @@ internal static class SurveyNotes
                 ? "The scenario has no workload, so only its expectations and background delays are compared."
                 : null,
             .. WorkloadCaveats(cell, baseline),
+            .. from one in baseline?.Backlogs ?? []
+            where one.IsGrowing && BacklogTimeline.IsOfWork(one.Backlog, cell)
+            select $"The design falls behind without any fault, because {one.Backlog.Name} keeps growing.",
             .. (cell.Programs.Count == 0 ? [] : baseline?.Broken ?? []).Select(check =>
                 $"'{check}' does not hold even without a fault."
             ),
@@ -186,9 +194,7 @@ internal static class SurveyNotes
 
     private static IEnumerable<string> WorkloadCaveats(ScenarioCell cell, FaultMeasurement? baseline)
     {
-        foreach (
-            (int index, WorkloadEffect effect) in (baseline?.RelativeTo(baseline).Workloads ?? []).Index()
-        )
+        foreach ((int index, WorkloadEffect effect) in (baseline?.Workloads ?? []).Index())
         {
             string name = cell.Workloads[index].Name;
             if (effect.Requests < SurveySchedule.RequestsWantedIn(cell) && !cell.Workloads[index].IsJob())

@@ -8,11 +8,11 @@ namespace Simulation.Experiments.Surveys;
 /// <summary>Turns the runs of one matrix cell into ranked rows.</summary>
 /// <param name="plan">The plan of the runs.</param>
 /// <param name="rules">The rules of the gate.</param>
-/// <param name="commandOf">Returns the command that repeats a fault.</param>
+/// <param name="commandOf">Returns the command that repeats a fault with some settings.</param>
 internal sealed class SurveyRows(
     SurveyPlan plan,
     IReadOnlyList<SurveyRule> rules,
-    Func<SingleFault, string> commandOf
+    Func<SingleFault, SurveySettings, string> commandOf
 )
 {
     private readonly SurveyCells _cells = new(plan);
@@ -30,7 +30,7 @@ internal sealed class SurveyRows(
     /// failed requests, lost work, latency and other effects. Rows without a result come last.
     /// </summary>
     /// <param name="faults">The baseline, followed by the faults.</param>
-    /// <param name="outcomes">The runs of each fault, starting with the scenario as written.</param>
+    /// <param name="outcomes">The settled results of each fault, starting with the scenario as written.</param>
     /// <param name="idle">The baseline without load, if <see cref="DependencyUse"/> needs it.</param>
     public IReadOnlyList<SurveyRow> Of(
         IReadOnlyList<SingleFault> faults,
@@ -67,6 +67,8 @@ internal sealed class SurveyRows(
         && unused.Contains(component ?? "")
             ? new(row.Fault, row.Description, row.Command, RowStatus.NotExercised, _cells.Unknown())
             {
+                Scale = row.Scale,
+                Whole = row.Whole,
                 Notes = [$"no request used {component}; add a workload that does"],
             }
             : row;
@@ -91,7 +93,6 @@ internal sealed class SurveyRows(
             return Row(fault, RowStatus.NotRun, _cells.Unknown());
         }
 
-        runs = [.. runs.Select(run => run.RelativeTo(baseline))];
         if (runs[0] is { TouchedNothing: true } or { WhyNotApplied: not null })
         {
             string note = $"the fault had no effect on its target: {runs[0].WhyNotApplied}".TrimEnd(':', ' ');
@@ -116,14 +117,9 @@ internal sealed class SurveyRows(
             notes.Add(unreached);
         }
 
-        if (fault.Scope is { } scope)
+        return WithSettled(Row(fault, RowStatus.Measured, cells), fault, runs[0]) with
         {
-            notes.Add($"injected only into the {scope}");
-        }
-
-        return Row(fault, RowStatus.Measured, cells) with
-        {
-            Notes = [.. notes, .. SurveyNotes.CallErrorsOf(cells)],
+            Notes = [.. notes, .. SurveyNotes.LimitsOf(fault, runs[0]), .. SurveyNotes.CallErrorsOf(cells)],
             Metrics = [.. MetricsOf(fault, runs)],
             BrokenChecks = [.. runs.SelectMany(run => run.Broken)],
             Obstacle = runs[0].Obstacle,
@@ -140,18 +136,49 @@ internal sealed class SurveyRows(
             .Select(rule => rule.Metric)
             .OfType<SurveyMetric>()
             .DistinctBy(one => one.Measure.Name, StringComparer.Ordinal)
-        let request = SurveyRuleReader.RequestOf(metric, plan.Schedule)
         let values = Array.ConvertAll(runs, run =>
-            run.Metrics.FirstOrDefault(
-                one => one.Request == request,
-                (Request: request, Value: MetricValue.Missing("The run was cut short."))
-            ).Value
+            SourceOf(metric, run)
+                .Where(one =>
+                    one.Request is { Workload: null } && one.Request.Expression == metric.Measure.Name
+                )
+                .Select(one => one.Value)
+                .FirstOrDefault(MetricValue.Missing("The run was cut short."))
         )
         where fault != SingleFault.None || values[0].Value is not null
         select new SurveyMetricValues(metric.Measure, values);
 
+    /// <summary>Returns the metrics of the run that decides a metric. A total would grow with a longer run.</summary>
+    private static IEnumerable<(MetricRequest Request, MetricValue Value)> SourceOf(
+        SurveyMetric metric,
+        FaultMeasurement run
+    ) =>
+        metric switch
+        {
+            { Measure.Claim.MeasuresLosses: true } => run.LossMetrics,
+            {
+                Period: not SurveyPeriod.Fault,
+                Measure.Claim: { IsDuration: true, Subjects: Subjects.Service }
+            } => run.OutageMetrics,
+            _ => run.Metrics,
+        };
+
+    private SurveyRow WithSettled(SurveyRow row, SingleFault fault, FaultMeasurement run) =>
+        row with
+        {
+            Command = commandOf(fault, run.OutageTimes == plan.Settings ? run.LossTimes! : run.OutageTimes!),
+            OutageCommand = commandOf(fault, run.OutageTimes!),
+            LossCommand = commandOf(fault, run.LossTimes!),
+            CaughtUp = run.CaughtUp,
+            Rpo = run.Rpo,
+        };
+
     private SurveyRow Row(SingleFault fault, RowStatus status, IReadOnlyList<SurveyCell> cells) =>
-        new(fault.Id, fault.Description, commandOf(fault), status, cells);
+        new(fault.Id, fault.Description, commandOf(fault, plan.Settings), status, cells)
+        {
+            Scale = fault.Scale,
+            Whole = fault.Whole,
+            Place = fault.Failure is { } place ? new(place.Level, place.Name, fault.IsPermanent) : null,
+        };
 
     private SurveyRow Checked(SurveyRow row) => row with { Verdict = SurveyRule.Check(rules, row) };
 
@@ -162,6 +189,7 @@ internal sealed class SurveyRows(
 
     private static bool IsWorse(WorkloadEffect now, WorkloadEffect before) =>
         now.Failed > before.Failed
+        || now.LaterErrorRatio > 0
         || now.LostWrites > before.LostWrites
         || now.Recovery?.Time > SimDuration.Zero
         || (now.P99 > before.P99 && SurveyCell.LatenciesDiffer(now, before));

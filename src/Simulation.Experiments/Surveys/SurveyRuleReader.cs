@@ -1,6 +1,5 @@
 using Simulation.Experiments.Comparisons;
 using Simulation.Experiments.Invocation;
-using Simulation.Experiments.Lab;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
 using Simulation.Measurement.Expressions;
@@ -80,27 +79,22 @@ internal static class SurveyRuleReader
             );
     }
 
-    /// <summary>Returns a source whose runs also measure the metrics that rules add.</summary>
-    public static ScenarioSource Measuring(
-        ScenarioSource source,
+    /// <summary>Returns the metrics that a run must measure for the table and for the rules.</summary>
+    public static MetricRequest[] RequestsFor(
         IEnumerable<SurveyRule> rules,
-        IReadOnlyList<SurveyPlan> plans
+        ScenarioCell cell,
+        SurveySchedule schedule
     ) =>
-        source with
-        {
-            Metrics =
-            [
-                .. rules
-                    .Select(rule => rule.Metric)
-                    .OfType<SurveyMetric>()
-                    .SelectMany(metric => plans.Select(plan => RequestOf(metric, plan.Schedule)))
-                    .Append(FaultMeasurement.Rto)
-                    .Distinct(),
-            ],
-        };
+        [
+            .. rules
+                .Select(rule => rule.Metric)
+                .OfType<SurveyMetric>()
+                .Select(metric => RequestOf(metric, schedule))
+                .Union(FaultMeasurement.RequestsFor(cell)),
+        ];
 
     /// <summary>Returns the request that measures a rule's metric in the runs of a schedule.</summary>
-    public static MetricRequest RequestOf(SurveyMetric metric, SurveySchedule schedule) =>
+    private static MetricRequest RequestOf(SurveyMetric metric, SurveySchedule schedule) =>
         new(
             metric.Measure.Name,
             metric.Period switch

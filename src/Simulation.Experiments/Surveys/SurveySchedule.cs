@@ -20,23 +20,32 @@ internal sealed record SurveySchedule(SimDuration Start, SimDuration Window, Sim
     /// <summary>Limits the requests in the window times the number of components, to bound the cost of a run.</summary>
     private const double WorkMax = 80_000;
 
+    /// <summary>The number of writes that should precede a fault, so that it can lose some.</summary>
+    private const int EarlierWritesWanted = 5;
+
+    /// <summary>The fraction of writes in a workload without a <c>mix</c>.</summary>
+    private const double UsualWriteFraction = 0.3;
+
     private const int ThinkSamples = 256;
     private const int WindowSecondsMin = 30;
     private const int WindowSecondsMax = 600;
 
     private static readonly SimDuration StartMin = 5.Seconds;
 
-    /// <summary>Leaves time to elect leaders and to form consumer groups.</summary>
-    private static readonly SimDuration StatefulStartMin = 10.Seconds;
+    /// <summary>Periodic flushes are due at its multiples. The first leaves time to elect leaders.</summary>
+    private static readonly SimDuration RoundTime = 10.Seconds;
 
-    /// <summary>Keeps faults off round times, at which periodic flushes have just saved all writes.</summary>
-    private static readonly SimDuration StatefulOffset = 777.Milliseconds;
+    /// <summary>The time by which a fault precedes a round time, so that the most writes are unsaved.</summary>
+    private static readonly SimDuration Lead = 223.Milliseconds;
 
     private static readonly SimDuration RecoveryTime = 30.Seconds;
     private static readonly SimDuration OverrunMax = WindowSecondsMax.Seconds;
 
     /// <summary>The response time that is assumed to estimate the rate of a closed-loop workload.</summary>
     private static readonly SimDuration AssumedLatency = 10.Milliseconds;
+
+    /// <summary>The shortest default watch of a permanent fault.</summary>
+    public static SimDuration PermanentWatchMin => WindowSecondsMin.Seconds + RecoveryTime;
 
     /// <summary>The end of the measured period.</summary>
     public SimDuration End => Start + Window;
@@ -53,21 +62,54 @@ internal sealed record SurveySchedule(SimDuration Start, SimDuration Window, Sim
     public (SimDuration Start, SimDuration End) RecoveryPeriodOf(SingleFault fault) =>
         fault.IsPermanent ? (Start, End + Recovery) : (Repair, Repair + Recovery);
 
+    /// <summary>Returns the time from a fault for which the system is watched without a repair.</summary>
+    public SimDuration WatchOf(SingleFault fault) => fault.IsPermanent ? Window + Recovery : Window;
+
+    /// <summary>Returns the schedule with another value of <see cref="WatchOf"/>.</summary>
+    public SurveySchedule Watching(SingleFault fault, SimDuration watch) =>
+        this with
+        {
+            Window = fault.IsPermanent ? watch - Recovery : watch,
+        };
+
+    /// <summary>Returns the first start at or after a time that just precedes a round time.</summary>
+    public static SimDuration JustBefore(SimDuration earliest) =>
+        (RoundTime * (long)Math.Ceiling((earliest + Lead).TotalSeconds / RoundTime.TotalSeconds)) - Lead;
+
+    /// <summary>Returns the time at which the warm-up is over and all workloads have started.</summary>
+    public static SimDuration ReadyTimeOf(ScenarioCell cell) =>
+        cell
+            .Workloads.Where(workload => !workload.IsJob())
+            .Select(workload => workload.Starts)
+            .Append(cell.Options.Warmup)
+            .Append(StartMin)
+            .Max();
+
+    /// <summary>Estimates the number of writes per second of all workloads that are not jobs.</summary>
+    public static double WriteRateOf(ScenarioCell cell) =>
+        cell
+            .Workloads.Where(one => !one.IsJob())
+            .Sum(one =>
+                RateOf(cell, one)
+                * (
+                    one.Mix is { } mix
+                        ? (mix.Write.Millionths + mix.Cas.Millionths + mix.Delete.Millionths) / 1e6
+                        : UsualWriteFraction
+                )
+            );
+
     /// <summary>Chooses the times for a scenario, unless the command line sets them.</summary>
     public static SurveySchedule Of(ScenarioCell cell, SurveySettings settings)
     {
         bool isStateful =
             cell.Workloads.Count == 0
             || cell.Workloads.Any(workload => WorkloadReach.HasStore(cell, workload));
-        SimDuration ready = cell
-            .Workloads.Where(workload => !workload.IsJob())
-            .Select(workload => workload.Starts)
-            .Append(cell.Options.Warmup)
-            .Append(isStateful ? StatefulStartMin : StartMin)
-            .Max();
+        SimDuration ready = ReadyTimeOf(cell);
+        double writing = WriteRateOf(cell) is > 0 and var rate ? EarlierWritesWanted / rate : 0;
+        SimDuration written = ((int)Math.Min(writing, WindowSecondsMax)).Seconds;
         SimDuration timeout = cell.Workloads.Select(workload => workload.Timeout).DefaultIfEmpty().Max();
         return new SurveySchedule(
-            settings.Start ?? (isStateful ? ready + StatefulOffset : ready),
+            settings.Start ?? (isStateful ? JustBefore(new[] { ready, written }.Max()) : ready),
             settings.Window ?? WindowOf(cell),
             settings.Recovery ?? RecoveryTime
         )

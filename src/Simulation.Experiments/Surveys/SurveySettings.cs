@@ -8,6 +8,9 @@ namespace Simulation.Experiments.Surveys;
 /// <param name="Window">The duration of the fault.</param>
 internal sealed record SurveySettings(SimDuration? Slow, SimDuration? Start, SimDuration? Window)
 {
+    /// <summary>The settings of a command line that has none.</summary>
+    public static SurveySettings Default { get; } = new(null, null, null);
+
     /// <summary>The duration of the load after the repair.</summary>
     public SimDuration? Recovery { get; init; }
 

@@ -1,6 +1,5 @@
 using Simulation.Experiments.Lab;
 using Simulation.Experiments.Runs;
-using Simulation.Language.Format;
 using Simulation.Reports.Surveys;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
@@ -29,10 +28,13 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
     /// <summary>Whether the faults are only listed, so that no runs follow the census.</summary>
     public bool ListsOnly { get; init; }
 
+    /// <summary>Whether the consistency models are checked, on which no outage or lost write depends.</summary>
+    public bool ChecksHistories { get; init; } = true;
+
     /// <summary>Lists the selected faults of each plan.</summary>
     public IReadOnlyList<SurveyTarget> FindTargets(IReadOnlyList<SurveyPlan> plans, FaultFilter filter)
     {
-        runs.ExpectedCount = ListsOnly ? 0 : plans.Count * TypicalRuns;
+        runs.Runner.ExpectMore(ListsOnly ? 0 : plans.Count * TypicalRuns);
         SurveyTarget[] targets = [.. plans.Select(TargetOf)];
         SingleFault[] all = [.. targets.SelectMany(target => target.Faults)];
         if (!runs.IsStopped)
@@ -58,9 +60,13 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
         IReadOnlyList<SurveyRule> rules
     )
     {
-        runs.ExpectedCount = targets.Sum(RunCountOf);
-        SurveyVariant[] variants = [.. targets.Select(target => Survey(target, rules))];
-        bool isComplete = variants.All(variant => variant.Rows.All(row => row.Status != RowStatus.NotRun));
+        runs.Runner.ExpectMore(targets.Sum(RunCountOf));
+        FaultRuns results = new(runs, rules, ChecksHistories);
+        results.Run(targets.Where(target => !target.Plan.IsSkeleton));
+        SurveyVariant[] variants = [.. targets.Select(target => Survey(target, results, rules))];
+        bool isComplete =
+            !results.IsCutShort
+            && variants.All(variant => variant.Rows.All(row => row.Status != RowStatus.NotRun));
         return new SurveyReport(scenario, variants, rules, isComplete ? null : runs.StopReason)
         {
             Assumptions =
@@ -76,14 +82,11 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
     public static int RunCountOf(SurveyTarget target) =>
         target.Plan.IsSkeleton
             ? 0
-            : (DistinctFaults(target).Length + 1) * (target.Plan.AlternativeSets.Count + 1)
+            : FaultRuns.FaultsOf(target).Length * (target.Plan.AlternativeSets.Count + 1)
                 + (DependencyUse.NeedsIdleRun(target.Plan.Cell) ? 1 : 0);
 
-    /// <summary>Returns the faults to run. Faults with the same keys share their runs.</summary>
-    private static SingleFault[] DistinctFaults(SurveyTarget target) =>
-        [.. target.Faults.DistinctBy(fault => fault.Keys, StringComparer.Ordinal)];
-
-    private SurveyTarget TargetOf(SurveyPlan plan)
+    /// <summary>Lists all faults of a plan.</summary>
+    public SurveyTarget TargetOf(SurveyPlan plan)
     {
         if (plan.IsSkeleton)
         {
@@ -107,16 +110,25 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
         );
     }
 
-    private SurveyVariant Survey(SurveyTarget target, IReadOnlyList<SurveyRule> rules)
+    private SurveyVariant Survey(SurveyTarget target, FaultRuns results, IReadOnlyList<SurveyRule> rules)
     {
         SurveyPlan plan = target.Plan;
-        string[] arguments =
-        [
-            .. RepeatCommand.ArgumentsFor(laboratory, source, plan.Original.Cell, plan.Original.Seed),
-            .. plan.Settings.Arguments(),
-        ];
-        SurveyRows rows = new(plan, rules, fault =>
-            RepeatCommand.Of(source, ["--fault", fault.Id, .. arguments])
+        string[] arguments = RepeatCommand.ArgumentsFor(
+            laboratory,
+            source,
+            plan.Original.Cell,
+            plan.Original.Seed
+        );
+        SurveyRows rows = new(plan, rules, (fault, times) =>
+            RepeatCommand.Of(
+                source,
+                [
+                    "--fault",
+                    times.Start == plan.Settings.Start ? fault.Id : fault.PinnedId,
+                    .. arguments,
+                    .. times.Arguments(),
+                ]
+            )
         );
         SurveyVariant variant = new(
             plan.Original.Cell,
@@ -141,12 +153,11 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
         }
 
         FaultMeasurement? idle = DependencyUse.NeedsIdleRun(plan.Cell) ? RunIdle(plan, variant.Label) : null;
-        Dictionary<string, DerivedOutcome<FaultMeasurement>[]> outcomes = RunFaults(target, variant.Label);
         SingleFault[] faults = [SingleFault.None, .. target.Faults];
-        FaultMeasurement? baseline = outcomes[SingleFault.None.Keys][0].Value;
+        FaultMeasurement? baseline = results.Of(plan, SingleFault.None)[0].Value;
         IReadOnlyList<SurveyRow> ranked = rows.Of(
             faults,
-            [.. faults.Select(fault => outcomes[fault.Keys])],
+            [.. faults.Select(fault => results.Of(plan, fault))],
             idle
         );
         return variant with
@@ -155,10 +166,10 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
             Notes = target.Census is { } census
                 ?
                 [
-                    .. SurveyNotes.LegendOf(ranked, plan.Schedule),
+                    .. SurveyNotes.LegendOf(ranked),
                     .. SurveyNotes.CaveatsOf(plan, census, baseline),
                     .. SurveyNotes.DifferencesIn(
-                        faults.Select(fault => (fault, outcomes[fault.Keys][0].Value))
+                        faults.Select(fault => (fault, results.Of(plan, fault)[0].Value))
                     ),
                 ]
                 : [],
@@ -176,35 +187,6 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
             ],
             (_, result) => FaultMeasurement.Of(result, plan.Cell, plan.Schedule, SingleFault.None)
         )[0].Value;
-
-    /// <summary>Runs each fault with and without alternatives. Returns the outcomes by the fault's keys.</summary>
-    private Dictionary<string, DerivedOutcome<FaultMeasurement>[]> RunFaults(
-        SurveyTarget target,
-        string label
-    )
-    {
-        SurveyPlan plan = target.Plan;
-        SingleFault[] faults = [SingleFault.None, .. DistinctFaults(target)];
-        AlternativeEffect?[] sets = [null, .. plan.AlternativeSets.Cast<AlternativeEffect?>()];
-        DerivedRun[] batch =
-        [
-            .. faults.SelectMany(fault =>
-                sets.Select(set => new DerivedRun(
-                    plan.Original,
-                    plan.ScenarioFor(fault, set).Without(Assumptions.Key),
-                    $"{fault.Id} {label}".TrimEnd()
-                ))
-            ),
-        ];
-        return faults
-            .Zip(
-                runs.Run(batch, (index, result) =>
-                        FaultMeasurement.Of(result, plan.Cell, plan.Schedule, faults[index / sets.Length])
-                    )
-                    .Chunk(sets.Length)
-            )
-            .ToDictionary(one => one.First.Keys, one => one.Second, StringComparer.Ordinal);
-    }
 
     /// <summary>Heads each column with the route of its endpoint, unless several workloads share the route.</summary>
     private static SurveyColumn[] ColumnsOf(ScenarioCell cell)

@@ -47,7 +47,7 @@ internal sealed class SurveyRuns
     /// <summary>Finds the replicas, from which the faults follow.</summary>
     public SurveyRuns(DesignRuns runs, PlannedRun planned)
     {
-        (_runs, _plan) = (runs, new SurveyPlan(planned, new SurveySettings(null, null, null)));
+        (_runs, _plan) = (runs, new SurveyPlan(planned, SurveySettings.Default));
         (PlannedRun? healthy, string? problem) = Load(SingleFault.None);
         (ReplicaCensus? census, Problem) = healthy is null
             ? new(null, problem)

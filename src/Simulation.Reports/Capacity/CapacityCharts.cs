@@ -16,6 +16,7 @@ internal static class CapacityCharts
     private const int Top = 10;
     private const int Bottom = 200;
     private const int ColourCount = 8;
+    private const int DashCount = 3;
     private const int ResourcesShown = 6;
 
     /// <summary>Returns a logarithmic axis for latencies in milliseconds.</summary>
@@ -36,6 +37,26 @@ internal static class CapacityCharts
             Lines(point => point.ErrorRate),
             Lines(point => point.Busiest.FirstOrDefault()?.Utilization)
         );
+    }
+
+    /// <summary>Draws only the latency of each design, or nothing if there is none.</summary>
+    public static void WriteLatency(
+        HtmlText html,
+        IReadOnlyList<(string Name, DesignCapacity Design)> designs
+    )
+    {
+        if (designs.Count > 0)
+        {
+            DrawLatency(
+                html.Raw("<div class=\"loads\">\n"),
+                [
+                    .. designs.Select(one => new Series(one.Name, one.Design, point =>
+                        point.P99?.TotalMilliseconds
+                    )),
+                ]
+            );
+            html.Raw("</div>\n");
+        }
     }
 
     /// <summary>Draws one line per workload, and one for each of the busiest resources.</summary>
@@ -71,17 +92,20 @@ internal static class CapacityCharts
         List<Series> utilization
     )
     {
-        static IEnumerable<double> ValuesOf(List<Series> lines) =>
-            lines.SelectMany(line => line.Values).Select(one => one.Value);
-        html.Raw("<div class=\"loads\">\n");
-        Draw(html, "p99 latency", latency, LatencyScale(ValuesOf(latency).Cast<double?>()), value =>
-            Figures.Length(new((long)(value * 1e6)))
-        );
+        DrawLatency(html.Raw("<div class=\"loads\">\n"), latency);
         Scale errorAxis = Scale.Linear(ValuesOf(errors).Append(ErrorAxisMin).Max(), "");
         Draw(html, "Errors", errors, InPercent(errorAxis), CapacityText.Percent);
         Draw(html, "Utilization", utilization, InPercent(Scale.Percent()), CapacityText.Percent);
         html.Raw("</div>\n");
     }
+
+    private static IEnumerable<double> ValuesOf(List<Series> lines) =>
+        lines.SelectMany(line => line.Values).Select(one => one.Value);
+
+    private static void DrawLatency(HtmlText html, List<Series> lines) =>
+        Draw(html, "p99 latency", lines, LatencyScale(ValuesOf(lines).Cast<double?>()), value =>
+            Figures.Length(new((long)(value * 1e6)))
+        );
 
     private static void Draw(
         HtmlText html,
@@ -153,9 +177,9 @@ internal static class CapacityCharts
         html.Raw("</ul>");
     }
 
-    /// <summary>Returns the attributes of a line. Lines are dashed once the colours repeat.</summary>
+    /// <summary>Returns the attributes of a line. Its dashes show it if it covers an equal one.</summary>
     private static string StyleOf(int index) =>
-        $"style=\"color:var(--d{index % ColourCount})\"" + (index < ColourCount ? "" : " class=\"again\"");
+        $"style=\"color:var(--d{index % ColourCount})\" class=\"dashes{index % DashCount}\"";
 
     private sealed record Series(string Name, DesignCapacity Design, Func<LoadPoint, double?> ValueAt)
     {

@@ -75,6 +75,9 @@ internal sealed record DesignCapacity(
     /// <summary>Why there is no exact answer and what to do about it, or null if there is one.</summary>
     public string? Reason { get; init; }
 
+    /// <summary>Whether the verdict is unknown because nothing in the design limits its throughput.</summary>
+    public bool HasNoLimit { get; init; }
+
     /// <summary>The CPU's limit if it is above the highest load that is simulated, and null otherwise.</summary>
     public double? ExtrapolatedRate { get; init; }
 

@@ -11,6 +11,7 @@ internal static class ComparisonDocument
     private const int HeadingLengthMax = 22;
 
     private const int SettingsShown = 8;
+    private const int SettingsInLine = 2;
     private const int CausesShown = 5;
     private const int ValueLengthMax = 60;
 
@@ -216,27 +217,33 @@ internal static class ComparisonDocument
             TitleIn = Formats.None,
         };
 
-    /// <summary>Lists the settings that a design changes.</summary>
-    private static BlockGroup? Changes(DesignDifference difference)
+    /// <summary>Returns one line with a design's name and the first settings that it changes.</summary>
+    public static string DescribeChanges(DesignDifference difference) =>
+        $"{difference.Design}: {Prose.List(LinesOf(difference), SettingsInLine)}";
+
+    private static IEnumerable<string> LinesOf(DesignDifference difference)
     {
         static string Show(string? value) => Redaction.Shorten(value ?? "not set", ValueLengthMax);
 
         // Equal files can still resolve differently, if a stored result has older defaults.
         var settings = difference.WrittenSettings is [_, ..] written ? written : difference.Settings;
-        IEnumerable<string> lines = settings
+        return settings
             ?.Select(one => $"{one.Path}: {Show(one.Before)} -> {Show(one.After)}")
             .DefaultIfEmpty("The settings are the same.")
             ?? ["The settings were not compared, which needs the scenarios of both sides."];
-        return difference is { Settings: null, Failures: [], Command: null }
+    }
+
+    /// <summary>Lists the settings that a design changes.</summary>
+    private static BlockGroup? Changes(DesignDifference difference) =>
+        difference is { Settings: null, Failures: [], Command: null }
             ? null
             : new BlockGroup([
                 new Paragraph($"Changes in {difference.Design}", Tone.Strong),
-                BulletList.Of(lines) with
+                BulletList.Of(LinesOf(difference)) with
                 {
                     TerminalItemsMax = SettingsShown,
                 },
             ]);
-    }
 
     /// <summary>Lists the failures in which a design differs, and the command that repeats it.</summary>
     private static BlockGroup Failures(DesignDifference difference)

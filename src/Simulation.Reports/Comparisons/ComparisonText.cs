@@ -74,20 +74,27 @@ internal static class ComparisonText
 
     /// <summary>Returns the warnings about what the compared values measure.</summary>
     public static IEnumerable<string> Warnings(Comparison comparison) =>
-        comparison
-            .Designs.SelectMany(design => design.Runs)
+        Warnings(comparison.Designs, comparison.Measures.Select(one => (one.Workload, one.Measure)));
+
+    /// <summary>Returns the same warnings for some metrics of some designs.</summary>
+    public static IEnumerable<string> Warnings(
+        IReadOnlyList<ComparedDesign> designs,
+        IEnumerable<(string Workload, Measure Measure)> measures
+    ) =>
+        designs
+            .SelectMany(design => design.Runs)
             .SelectMany(run => run.Unlimited.Where(one => one.IsHeavilyLoaded || run.ComparesThroughput))
             .Select(one => one.WarningAbout("The comparison"))
             .Distinct(StringComparer.Ordinal)
-            .Concat(StartUpWarnings(comparison))
-            .Concat(Differences(comparison));
+            .Concat(StartUpWarnings(designs, measures))
+            .Concat(Differences(designs));
 
     /// <summary>Returns each known difference from a real product, with its designs unless all met it.</summary>
-    private static IEnumerable<string> Differences(Comparison comparison) =>
-        from design in comparison.Designs
+    private static IEnumerable<string> Differences(IReadOnlyList<ComparedDesign> designs) =>
+        from design in designs
         from note in design.Runs.SelectMany(DifferencesIn).Distinct(StringComparer.Ordinal)
         group design.Label by note into labels
-        select labels.Count() == comparison.Designs.Count
+        select labels.Count() == designs.Count
             ? labels.Key
             : $"For {string.Join(", ", labels)}: {labels.Key}";
 
@@ -102,16 +109,19 @@ internal static class ComparisonText
             );
 
     /// <summary>Returns a warning for each compared percentile that the start-up dominates.</summary>
-    private static IEnumerable<string> StartUpWarnings(Comparison comparison)
+    private static IEnumerable<string> StartUpWarnings(
+        IReadOnlyList<ComparedDesign> designs,
+        IEnumerable<(string Workload, Measure Measure)> measures
+    )
     {
-        MeasuredRun[] runs = [.. comparison.Designs.SelectMany(design => design.Runs)];
-        return from measure in comparison.Measures
+        MeasuredRun[] runs = [.. designs.SelectMany(design => design.Runs)];
+        return from measure in measures
             let found = runs.SelectMany(run => run.StartUps)
                 .Where(one => one.Workload == measure.Workload && one.Measure == measure.Measure)
                 .ToList()
             where found.Count > 0
-            select $"Start-up, such as the first election, dominates {measure.FullName} in {found.Count} of "
-                + $"{runs.Length} runs. To exclude it, set 'warmup: {found.Max(one => one.Warmup)}'.";
+            select $"Start-up, such as the first election, dominates {measure.Measure.Name} of {measure.Workload} "
+                + $"in {found.Count} of {runs.Length} runs. To exclude it, set 'warmup: {found.Max(one => one.Warmup)}'.";
     }
 
     /// <summary>Formats the smaller p-value of the rank test and the paired test.</summary>

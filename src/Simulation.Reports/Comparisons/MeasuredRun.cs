@@ -120,6 +120,9 @@ internal sealed record MeasuredRun
     /// <summary>Like <see cref="ReadSettings"/>, for the scenario as it was written.</summary>
     internal Func<IReadOnlyDictionary<string, string>?>? ReadWrittenSettings { get; init; }
 
+    /// <summary>What the table of a comparison needs, or null if there is no table.</summary>
+    internal WrittenRun? Written { get; init; }
+
     /// <summary>Returns the command that repeats the run, or null if there is none.</summary>
     internal Func<string?>? FindCommand { get; init; }
 

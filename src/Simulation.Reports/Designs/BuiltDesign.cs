@@ -27,7 +27,8 @@ internal sealed record BuiltDesign(IReadOnlyList<CellValue> Cell, IReadOnlyList<
         return Shortened(some.Select(cell => string.Join(' ', cell.Select(NameOf))));
     }
 
-    private static string NameOf(CellValue value) =>
+    /// <summary>Returns a matrix value, with its key if it means nothing alone.</summary>
+    public static string NameOf(CellValue value) =>
         value.Value is [var first, ..] and not ("true" or "false" or "on" or "off") && char.IsLetter(first)
             ? value.Value
             : $"{value.Key}={value.Value}";

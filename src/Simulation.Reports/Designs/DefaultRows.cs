@@ -10,6 +10,7 @@ internal sealed class DefaultRows(Report report, IReadOnlyList<ServedRow> served
     private const int OtherWorkloadsMax = 3;
     private const int AskedMax = 4;
     private const int LeadingMax = 3;
+    private const double ServedMin = 0.95;
 
     private readonly HeadlineRow[] _all = [.. HeadlineRow.Of(report).Where(row => row.IsMeasured)];
 
@@ -84,7 +85,11 @@ internal sealed class DefaultRows(Report report, IReadOnlyList<ServedRow> served
             .. FindAll(report, worst, "availability"),
             // The availability of a script counts its calls, and so can hide failed requests.
             .. _all.Where(row => row is { Metric.CountsRuns: true, HasContent: true }),
-            .. FindAll(report, worst, "throughput"),
+            // At a fixed rate that is served, the throughput is only the offered load.
+            .. FindAll(report, worst, "throughput")
+                .Where(row =>
+                    row.Metric.HasVariableLoad || NumbersOf(workloads[0].Availability).Min() <= ServedMin
+                ),
             .. FindAll(report, worst, "latency", 50),
             .. FindAll(report, worst, "latency", 99),
             .. others

@@ -67,7 +67,7 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
             .. from key in byDesign.SelectMany(design => design.Keys).Distinct(StringComparer.Ordinal)
             let values = Array.ConvertAll(byDesign, design => design.GetValueOrDefault(key))
             where Array.Exists(values, one => one is { CouldNotEnd: false })
-            select Create(values),
+            select new HeadlineRow(values),
         ];
     }
 
@@ -76,22 +76,6 @@ internal sealed record HeadlineRow(IReadOnlyList<HeadlineOutcome?> Values)
         {
             Value = value.DecidingValue ?? value.Value,
         };
-
-    private static HeadlineRow Create(HeadlineOutcome?[] values)
-    {
-        if (!values.OfType<HeadlineOutcome>().All(IsObservedConsistency))
-        {
-            return new HeadlineRow(values);
-        }
-
-        string?[] texts = ObservedConsistency.Shorten([.. values.Select(value => value?.Observed)]);
-        return new HeadlineRow([
-            .. values.Zip(texts, (value, text) => value is null ? null : value with { Text = text }),
-        ]);
-    }
-
-    /// <summary>Returns whether a metric is the strongest model that a history satisfied.</summary>
-    public static bool IsObservedConsistency(HeadlineOutcome outcome) => outcome.Observed is not null;
 
     /// <summary>Returns whether a metric is a script's check that did not always hold.</summary>
     public static bool IsFailedCheck(HeadlineOutcome? outcome) =>

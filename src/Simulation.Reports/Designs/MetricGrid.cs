@@ -10,6 +10,9 @@ internal sealed record MetricRow(string Label, IReadOnlyList<Cell> Cells)
     /// <summary>The range of the seeds in each design, or null where they are close. It may be empty.</summary>
     public IReadOnlyList<string?> Ranges { get; init; } = [];
 
+    /// <summary>Whether a cell needs <see cref="Guarantee.StarNote"/>.</summary>
+    public bool HasStar { get; init; }
+
     public bool HasRange => Ranges.Any(range => range is not null);
 }
 

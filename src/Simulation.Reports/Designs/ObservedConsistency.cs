@@ -48,19 +48,4 @@ internal static class ObservedConsistency
             ? $"{observed} ({few}{(design.Seeds.Count > 1 ? " in all runs" : "")})"
             : observed.ToString();
     }
-
-    /// <summary>Keeps only the first model of each design, unless that would hide a difference between them.</summary>
-    public static string?[] Shorten(ObservedModels?[] designs)
-    {
-        ObservedModels?[] firsts =
-        [
-            .. designs.Select(one => one is null ? null : one with { Names = [one.Names[0]] }),
-        ];
-        return Array.ConvertAll(
-            firsts.Distinct().Count() == designs.Distinct().Count() ? firsts : designs,
-            one => one is null ? null : (one with { Names = [.. one.Names.Select(Gloss)] }).ToString()
-        );
-    }
-
-    private static string Gloss(string model) => model == "pram" ? "writer order (pram)" : model;
 }

@@ -30,15 +30,8 @@ internal sealed record RealBound(string Metric, Subjects Subjects, MetricUnit Un
         WindowOutcome? window = null
     )
     {
-        Claim claim = new(Metric)
-        {
-            Subjects = Subjects,
-            Better = Unit == MetricUnit.Ratio ? Better.Higher : Better.Lower,
-            IsDuration = Unit == MetricUnit.Duration,
-            Workload = workload,
-        };
-        RealValue real = ClaimJudge.FindRealValue(
-            claim,
+        RealValue real = Find(
+            workload,
             window is null ? Evidence.WholeRun : new(window.Start, window.End),
             design.Runs.SelectMany(run => run.Gaps)
         );
@@ -46,4 +39,18 @@ internal sealed record RealBound(string Metric, Subjects Subjects, MetricUnit Un
             ? new(HeadlineRow.Qualify(cell.Text, number, Unit, real), Tone.Doubtful)
             : cell;
     }
+
+    /// <summary>Returns the directions in which some gaps can move the metric of a workload, or of all.</summary>
+    public RealValue Find(string? workload, Evidence evidence, IEnumerable<MetricDoubt> doubts) =>
+        ClaimJudge.FindRealValue(
+            new(Metric)
+            {
+                Subjects = Subjects,
+                Better = Unit is MetricUnit.Ratio or MetricUnit.Rate ? Better.Higher : Better.Lower,
+                IsDuration = Unit == MetricUnit.Duration,
+                Workload = workload,
+            },
+            evidence,
+            doubts.Where(one => one.IsModelGap)
+        );
 }

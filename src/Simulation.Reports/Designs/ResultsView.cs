@@ -1,6 +1,3 @@
-using Simulation.Reports.Documents;
-using Simulation.Results.Running;
-
 namespace Simulation.Reports.Designs;
 
 /// <summary>The first table of a report. It has the rows of <c>report.table</c>, or else the default rows.</summary>
@@ -19,20 +16,7 @@ internal sealed class ResultsView
         IsChosen = all.Any(row => row.Metric.TableRow is not null);
         ServedRow[] served = IsChosen ? [] : [.. ServedRows.Of(report)];
         Shown = [.. IsChosen ? Chosen(all) : new DefaultRows(report, served).Select(isBrief)];
-        _rows =
-        [
-            .. served.Select(one => one.Row),
-            .. from row in Shown
-            let verdicts = isBrief ? OfOnlyModel(report, row) : null
-            // An expected violation has a separate row, which also names the anomaly.
-            where
-                IsChosen
-                || verdicts is null
-                || !Shown.Any(one =>
-                    one.Metric.Claim is { Model: not null } own && own.Workload == row.Metric.Claim.Workload
-                )
-            select verdicts ?? ToRow(row),
-        ];
+        _rows = [.. served.Select(one => one.Row), .. Shown.SelectMany(row => RowsOf(row, isBrief))];
         MetricRow[] equal = Array.FindAll(_rows, row =>
             !row.HasRange && row.Cells.All(one => one.Text == row.Cells[0].Text)
         );
@@ -73,11 +57,14 @@ internal sealed class ResultsView
             ? $"seed {_report.Seed}, with the range of all seeds where they differ"
         : $"seed {_report.Seed}; the other seeds are similar";
 
+    /// <summary>The explanation of the stars in the first table, or an empty string.</summary>
+    public string Footnote => Array.Exists(_rows, row => row.HasStar) ? Guarantee.StarNote : "";
+
     /// <summary>The limits of the first table's values, or an empty string.</summary>
     public string Caveat =>
-        Shown.Any(row => HeadlineRow.IsObservedConsistency(row.Metric))
+        Shown.Any(row => row.Metric is { Observed: not null, TableRow: not null })
             ? "Observed consistency describes these runs. A design may guarantee less."
-            : "";
+            : Footnote;
 
     /// <summary>Returns the view, or null if its table would be empty.</summary>
     /// <param name="isBrief">Whether to apply the limits of the first screen.</param>
@@ -96,32 +83,20 @@ internal sealed class ResultsView
     private static MetricRow ToRow(HeadlineRow row) =>
         new(row.Metric.TableRow?.Label ?? row.Metric.Label, row.Cells) { Ranges = row.Ranges };
 
-    /// <summary>Replaces an observed consistency by verdicts, if every design checks the same single model.</summary>
-    private static MetricRow? OfOnlyModel(Report report, HeadlineRow row)
+    /// <summary>Replaces an observed consistency by the outcomes of the checked guarantees.</summary>
+    private MetricRow[] RowsOf(HeadlineRow row, bool isBrief)
     {
-        string? workload = row.Metric.Claim.Workload;
-        ModelOutcome[][] verdicts =
-        [
-            .. report.Designs.Select(design =>
-                design.Seeds.SelectMany(run => run.Models).Where(one => one.Workload == workload).ToArray()
-            ),
-        ];
-        if (
-            !HeadlineRow.IsObservedConsistency(row.Metric)
-            || verdicts[0] is not [var first, ..]
-            || !verdicts.All(own => own.Length > 0 && own.All(one => one.Model == first.Model))
-        )
+        if (row.Metric is not { Observed: not null, TableRow: null, Claim.Workload: { } workload })
         {
-            return null;
+            return [ToRow(row)];
         }
 
-        static Cell CellOf(ModelOutcome[] seeds) =>
-            seeds.Any(one => one.Judgement == Judgement.Failed)
-                ? new("fails", Tone.Bad)
-                : new(seeds.All(one => one.Judgement == Judgement.Held) ? "holds" : ClientView.Unknown);
-        return new(
-            (report.Runs[0].Workloads.Count > 1 ? $"{workload}: " : "") + $"{first.Model} check",
-            [.. verdicts.Select(CellOf)]
-        );
+        // An expected violation has a separate row, which also names the anomaly.
+        GuaranteeRows rows = new(_report, workload);
+        return
+            rows.HasOneModel
+            && Shown.Any(one => one.Metric.Claim is { Model: not null } own && own.Workload == workload)
+            ? []
+            : [.. rows.Select(isBrief).Take(IsChosen && isBrief ? 1 : int.MaxValue)];
     }
 }

@@ -1,4 +1,3 @@
-using Simulation.Checkers;
 using Simulation.Kernel;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
@@ -46,16 +45,11 @@ internal static class UnassuredPasses
 
     /// <summary>Returns whether a model asks for more than the stated ones. False if they are not comparable.</summary>
     private static bool IsBeyond(string model, IReadOnlyList<string> stated) =>
-        !stated.Any(one => Implies(one, model))
+        !stated.Any(one => Guarantee.Implies(one, model))
         && (
             stated.Count == 0
                 // A database that states no model still has an isolation level.
-                ? Implies("linearizable", model)
-                : stated.All(one => Implies(model, one))
+                ? Guarantee.Implies("linearizable", model)
+                : stated.All(one => Guarantee.Implies(model, one))
         );
-
-    private static bool Implies(string stronger, string weaker) =>
-        ConsistencyModels.Find(stronger) is { } first
-        && ConsistencyModels.Find(weaker) is { } second
-        && ConsistencyModels.Implies(first, second);
 }

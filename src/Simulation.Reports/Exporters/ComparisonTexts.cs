@@ -49,11 +49,12 @@ internal static class ComparisonTexts
     }
 
     /// <summary>Returns one JSON document with all comparisons.</summary>
-    public static string Json(IReadOnlyList<Comparison> comparisons) =>
+    public static string Json(IReadOnlyList<Comparison> comparisons, OverviewTable? overview = null) =>
         JsonText.Write(
             new JsonMap()
                 .With("comparisons", RunJson.ToJsonList(comparisons, Of))
                 .With("format", "simlab-comparison-1")
+                .WithOnly(overview is not null, "overview", overview?.ToJson())
         );
 
     private static JsonMap Of(Comparison comparison) =>

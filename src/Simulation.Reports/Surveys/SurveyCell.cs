@@ -32,8 +32,23 @@ internal sealed record WorkloadEffect(int Requests, int Failed, SimDuration? P99
     public SurveyRecovery? Recovery =>
         ClientRecovery is null ? null : SurveyRecovery.Slowest([ClientRecovery, BacklogRecovery]);
 
-    /// <summary>The recovery while the fault lasts, measured from its start, or null without an outage.</summary>
-    public SurveyRecovery? EarlyRecovery { get; init; }
+    /// <summary>The time from the fault until clients are served without a repair, or null if unknown.</summary>
+    public SettledTime? Outage { get; init; }
+
+    /// <summary>The error rate in the last quarter of a longer run if that is worse, and otherwise zero.</summary>
+    public double LaterErrorRatio { get; init; }
+
+    /// <summary>The longer of <see cref="Recovery"/> and an outage that ended before the repair.</summary>
+    public SurveyRecovery? LongestRecovery =>
+        Recovery is { IsComplete: true } late
+        && Outage is { HasEnded: true } early
+        && !IsPermanent
+        && early.Time > late.Time
+            ? new(early.Time, IsComplete: true)
+            : Recovery;
+
+    /// <summary>Whether the fault is never repaired, so that <see cref="Recovery"/> starts with the fault.</summary>
+    public bool IsPermanent { get; init; }
 
     /// <summary>The number of clients that were down, and so sent fewer requests.</summary>
     public int SilentClients { get; init; }
@@ -48,7 +63,7 @@ internal sealed record WorkloadEffect(int Requests, int Failed, SimDuration? P99
     public IReadOnlyList<string> Undecided { get; init; } = [];
 
     /// <summary>The fraction of requests that failed, or zero if there were none.</summary>
-    public double ErrorRatio => Requests == 0 ? 0 : (double)Failed / Requests;
+    public double ErrorRatio => Requests == 0 ? 0 : Math.Max((double)Failed / Requests, LaterErrorRatio);
 
     /// <summary>The calls behind <see cref="P99"/>, or the requests if most of those failed.</summary>
     public LatencySample Sample =>
@@ -101,6 +116,9 @@ internal enum Certainty
 /// <param name="Certainty">The degree to which the numbers can be trusted.</param>
 internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect> Effects, Certainty Certainty)
 {
+    /// <summary>The smallest difference between two error rates that is noticeable.</summary>
+    public const double ErrorDifferenceMin = 0.01;
+
     /// <summary>The ids of the assumptions on which the cell depends.</summary>
     public IReadOnlyList<string> Assumptions { get; init; } = [];
 
@@ -187,27 +205,41 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
     /// <summary>Whether any of the runs ended without a recovery.</summary>
     public bool NeverRecovers => Effects.Any(effect => effect.Recovery is { IsComplete: false });
 
-    /// <summary>
-    /// The time to recover as a value or range, or an empty string if the recovery was immediate. An outage that
-    /// ended before the repair is written as <c>30 s*</c>.
-    /// </summary>
-    public string Recovery =>
-        RecoversEarly ? FormatRecoveries(Effects.Select(ShownRecoveryOf), "until repair") + "*"
-        : !IsOfJob && !NeverRecovers && Effects.Any(effect => effect.Recovery is null) ? "unknown"
-        : FormatRecoveries(Effects.Select(ShownRecoveryOf));
+    /// <summary>The outage as a value or range.</summary>
+    public string Outage
+    {
+        get
+        {
+            SettledTime[] runs =
+            [
+                .. Effects
+                    .Select(one => one.Outage)
+                    .OfType<SettledTime>()
+                    .OrderBy(one => (one.State, one.Time)),
+            ];
+            return runs switch
+            {
+                _ when IsOfJob => "",
+                [] => "unknown",
+                _ when runs.Length < Effects.Count => "unknown",
+                [var least, .., var most]
+                    when least.State != most.State || most.Time > least.Time + 1.Seconds =>
+                    $"{least.OutageText} to {most.OutageText}",
+                [.., var most] when Certainty == Certainty.Suspect => most.OutageText.TrimEnd('?') + "?",
+                [.., var most] => most.OutageText,
+            };
+        }
+    }
+
+    /// <summary>The time that a <c>recovery</c> rule checks, or an empty string if it is zero.</summary>
+    public string Recovery => FormatKnown(effect => effect.LongestRecovery);
+
+    /// <summary>The time from the repair until the recovery, or an empty string if there is none.</summary>
+    public string AfterRepair =>
+        Effects.Any(one => one.IsPermanent) ? "" : FormatKnown(effect => effect.Recovery);
 
     /// <summary>The time from the repair until requests succeed again, as a value or range.</summary>
     public string ClientRecovery => FormatRecoveries(Effects.Select(effect => effect.ClientRecovery));
-
-    /// <summary>Whether an outage that ended before the repair is noticeably longer than any after it.</summary>
-    public bool RecoversEarly =>
-        Effects.All(effect => effect.Recovery is { IsComplete: true })
-        && Effects.Select(effect => effect.Recovery!).MaxBy(one => one.Time) is { } late
-        && Effects.Any(effect =>
-            effect.EarlyRecovery is { IsComplete: true } early
-            && early.Time > late.Time
-            && (late.Time == SimDuration.Zero || RecoveriesDiffer(early, late))
-        );
 
     /// <summary>The models that any of the runs violates.</summary>
     public IReadOnlyList<string> Violated =>
@@ -222,13 +254,9 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
     /// <summary>The ids of the assumptions in parentheses, or an empty string.</summary>
     public string AssumptionIds => Assumptions.Count == 0 ? "" : $"({string.Join(',', Assumptions)})";
 
-    /// <summary>Returns the recovery of one run that the table shows and a gate checks.</summary>
-    public SurveyRecovery? ShownRecoveryOf(WorkloadEffect effect) =>
-        RecoversEarly ? effect.EarlyRecovery ?? effect.Recovery : effect.Recovery;
-
     /// <summary>Returns whether two error rates differ by at least one percentage point.</summary>
     public static bool ErrorsDiffer(WorkloadEffect one, WorkloadEffect other) =>
-        Math.Abs(one.ErrorRatio - other.ErrorRatio) >= 0.01;
+        Math.Abs(one.ErrorRatio - other.ErrorRatio) >= ErrorDifferenceMin;
 
     /// <summary>Returns whether two latencies are known and one is at least 25% above the other.</summary>
     public static bool LatenciesDiffer(WorkloadEffect one, WorkloadEffect other) =>
@@ -267,9 +295,10 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
             : ">=" + count;
     }
 
-    private static string FormatRecoveries(IEnumerable<SurveyRecovery?> runs, string incomplete = "never")
+    private static string FormatRecoveries(IEnumerable<SurveyRecovery?> runs)
     {
-        string Format(SurveyRecovery one) => one.IsComplete ? Figures.Length(one.Time) : incomplete;
+        static string Format(SurveyRecovery one) =>
+            (one.IsComplete ? "" : "over ") + SettledTime.Format(one.Time);
 
         return runs.OfType<SurveyRecovery>().OrderBy(one => (!one.IsComplete, one.Time)).ToList() switch
         {
@@ -278,6 +307,11 @@ internal sealed record SurveyCell(string Workload, IReadOnlyList<WorkloadEffect>
             [.., var most] => Format(most),
         };
     }
+
+    private string FormatKnown(Func<WorkloadEffect, SurveyRecovery?> recovery) =>
+        !IsOfJob && !NeverRecovers && Effects.Any(effect => effect.Recovery is null)
+            ? "unknown"
+            : FormatRecoveries(Effects.Select(recovery));
 
     private string Qualify(string value, bool isBound, bool isRange) =>
         isBound && isRange ? value + "+"

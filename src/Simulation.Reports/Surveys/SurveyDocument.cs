@@ -7,19 +7,18 @@ namespace Simulation.Reports.Surveys;
 /// <summary>Describes a survey for all formats.</summary>
 internal static class SurveyDocument
 {
-    /// <summary>The number of faults that are shown by default, apart from those that do not pass the gate.</summary>
-    private const int RowsShown = 12;
-
-    /// <summary>The same number if yearly figures follow the rows.</summary>
-    private const int RowsShownWithYearly = 4;
+    /// <summary>The number of notes below the summary.</summary>
+    private const int NotesShown = 8;
 
     /// <summary>Returns the document.</summary>
-    /// <param name="showsAll">Whether the terminal shows every row instead of the worst ones.</param>
+    /// <param name="showsAll">Whether the terminal shows every row and workload instead of the summary.</param>
     public static Document Of(SurveyReport survey, bool showsAll = false)
     {
         Tone tone = survey.Exit == ExitCode.Held ? Tone.Good : Tone.Bad;
         Block?[] verdict = [new Paragraph(survey.StopSummary, tone), new Paragraph(survey.GateSummary, tone)];
-        IEnumerable<string> notes = survey.Variants.SelectMany(variant => variant.Notes);
+        IEnumerable<string> notes = SurveyScreen
+            .LegendOf(survey.Rows)
+            .Concat(survey.Variants.SelectMany(variant => variant.Notes));
         return new Document(
             $"Survey of {survey.Scenario}",
             [
@@ -79,46 +78,38 @@ internal static class SurveyDocument
     private static Section VariantSection(SurveyVariant variant, int index, bool showsAll)
     {
         bool hasLabel = variant.Label.Length > 0;
-        int limit = variant.Yearly is null ? RowsShown : RowsShownWithYearly;
-        SurveyRow[] shown = [.. variant.Rows.Where((row, rank) => showsAll || IsShown(row, rank, limit))];
-        IEnumerable<string> notes =
-            from row in shown
-            from note in SurveyGrid.NotesOf(row)
-            group row.Fault by note into faults
-            select $"{string.Join(", ", faults)}: {faults.Key}";
-        string? command = variant.IsSkeleton
-            ? null
-            : variant.Rows[Math.Min(1, variant.Rows.Count - 1)].Command;
+        bool hasSummary = !variant.IsSkeleton && variant.Workloads.Count > 0;
+        bool isBrief = hasSummary && !showsAll;
+        SurveyRow[] rows = SurveyScreen.InOrder(variant);
+        SurveyRow[] listed = isBrief
+            ? Array.FindAll(rows, row => row.Verdict is { Judgement: not Judgement.Held })
+            : rows;
         return new Section(
-            hasLabel ? variant.Label : "Single failures, worst first",
+            hasLabel ? variant.Label : "Single failures",
             [
                 new Paragraph(variant.Method, Tone.Quiet),
+                new BlockGroup(hasSummary ? [.. SurveyScreen.Of(variant)] : [])
+                {
+                    In = isBrief ? Formats.All : Formats.Files,
+                },
                 new Figure(html => SurveyHeatMap.Write(html, variant)),
                 new ReportTable([
-                    .. SurveyGrid.Columns(variant, variant.Rows),
-                    Column.Text("notes", variant.Rows, row => string.Join("; ", SurveyGrid.NotesOf(row))),
-                    Column.Text("command", variant.Rows, row => Cell.Code(row.Command)),
+                    .. SurveyGrid.Columns(variant, rows),
+                    Column.Text("notes", rows, row => string.Join("; ", SurveyGrid.NotesOf(row))),
+                    Column.Text("command", rows, row => Cell.Code(row.Command)),
                 ])
                 {
                     In = Formats.Markdown,
                 },
-                new ReportTable(SurveyGrid.Columns(variant, shown))
+                isBrief && listed is not []
+                    ? new Caption("Faults that do not pass --fail-on") { In = Formats.Terminal }
+                    : null,
+                new ReportTable(SurveyGrid.Columns(variant, listed))
                 {
                     In = Formats.Terminal,
-                    IfTooWide = NarrowSurveyTable.Of(variant, shown),
+                    IfTooWide = NarrowSurveyTable.Of(variant, listed),
                 },
-                new Section(
-                    "Notes",
-                    [
-                        BulletList.Of(notes, Tone.Doubtful),
-                        new Paragraph(DescribeHidden([.. variant.Rows.Except(shown)])),
-                        new CodeLine("Repeat a row:", command),
-                    ]
-                )
-                {
-                    In = Formats.Terminal,
-                    TitleIn = Formats.None,
-                },
+                RowNotes(variant, rows, isBrief),
             ]
         )
         {
@@ -130,41 +121,43 @@ internal static class SurveyDocument
         };
     }
 
-    private static bool IsShown(SurveyRow row, int index, int limit) =>
-        index == 0
-        || row.Status is RowStatus.Invalid or RowStatus.Skeleton
-        || (
-            row.Status != RowStatus.NotRun
-            && (index <= limit || row.Verdict is { Judgement: not Judgement.Held })
-        );
-
-    private static string? DescribeHidden(SurveyRow[] hidden)
+    private static Section RowNotes(SurveyVariant variant, SurveyRow[] inOrder, bool isBrief)
     {
-        int unknown = hidden.Count(row =>
-            row is { Status: RowStatus.Measured, IsHarmful: false }
-            && row.Cells.Any(cell => cell.Certainty == Certainty.Unknown)
-        );
-        (int Count, string What)[] groups =
-        [
-            (
-                hidden.Count(row => row is { Status: RowStatus.Measured, IsHarmful: true }),
-                "with a smaller effect"
-            ),
-            (
-                hidden.Count(row => row is { Status: RowStatus.Measured, IsHarmful: false }) - unknown,
-                "without a visible effect"
-            ),
-            (unknown, "with an unknown effect"),
-            (
-                hidden.Count(row => row.Status == RowStatus.NoEffect),
-                "not tested because they touched nothing"
-            ),
-            (hidden.Count(row => row.Status == RowStatus.NotExercised), "not exercised by any request"),
-            (hidden.Count(row => row.Status == RowStatus.NotRun), "not run"),
-        ];
-        IEnumerable<string> parts = groups
-            .Where(one => one.Count > 0)
-            .Select(one => $"{one.Count} {one.What}");
-        return hidden.Length == 0 ? null : $"{hidden.Length} more with --all: {string.Join(", ", parts)}.";
+        // The summary has no column for what follows a repair.
+        IEnumerable<string> NotesOf(SurveyRow row) =>
+            SurveyGrid
+                .NotesOf(row)
+                .Concat(
+                    from cell in row.Cells
+                    where
+                        isBrief
+                        && cell.AfterRepair.Length > 0
+                        && cell.Effects.Any(one => one.ClientRecovery is { IsComplete: false })
+                    select $"{cell.Workload} has not recovered after the repair; raise --recover-for to wait longer"
+                );
+
+        IEnumerable<string> notes =
+            from row in variant.Rows.OrderBy(row => row.Verdict is not { Judgement: not Judgement.Held })
+            from note in NotesOf(row)
+            group row.Fault by note into faults
+            select $"{Prose.List(faults, isBrief ? 3 : int.MaxValue)}: {faults.Key}";
+        return new Section(
+            "Notes",
+            [
+                BulletList.Of(notes, Tone.Doubtful) with
+                {
+                    TerminalItemsMax = isBrief ? NotesShown : int.MaxValue,
+                },
+                new Paragraph(isBrief ? "--all lists every fault and workload." : null, Tone.Quiet),
+                new CodeLine(
+                    "Repeat a row:",
+                    variant.IsSkeleton ? null : inOrder[Math.Min(1, inOrder.Length - 1)].Command
+                ),
+            ]
+        )
+        {
+            In = Formats.Terminal,
+            TitleIn = Formats.None,
+        };
     }
 }

@@ -12,7 +12,11 @@ internal static class SurveyGrid
     public static IReadOnlyList<SurveyGridMeasure> Measures { get; } =
     [
         new("p99", cell => cell.P99),
-        new("recovery", cell => Cell.BadIf(cell.NeverRecovers, cell.Recovery)) { IsLasting = true },
+        new("outage", cell => cell.Effects.All(one => one.Outage == SettledTime.Zero) ? "" : cell.Outage)
+        {
+            IsLasting = true,
+        },
+        new("after repair", cell => Cell.BadIf(cell.NeverRecovers, cell.AfterRepair)) { IsLasting = true },
         new("lost writes", cell => Alarm(cell.LostWrites)) { IsLasting = true },
         new("consistency", cell => Alarm(cell.Consistency)) { IsLasting = true, IsText = true },
     ];
@@ -24,6 +28,7 @@ internal static class SurveyGrid
         [
             Column.Names("fault", rows, row => row.Fault),
             Column.Text("gate", rows, row => GateCell(row.Verdict)),
+            Column.Numbers("caught up", rows, RowSummary.CaughtUpOf),
             Column.Numbers("lost work", rows, row => Alarm(row.LostWorkText)),
             .. rows.SelectMany(row => row.Metrics)
                 .Select(one => one.Measure.Name)

@@ -31,7 +31,7 @@ internal static class SurveyHeatMap
         }
 
         html.Raw("<th scope=\"col\">notes</th></tr></thead>\n<tbody>\n");
-        foreach (SurveyRow row in variant.Rows)
+        foreach (SurveyRow row in SurveyScreen.InOrder(variant))
         {
             WriteRow(html, row, variant.Rows[0]);
         }
@@ -75,6 +75,9 @@ internal static class SurveyHeatMap
         }
 
         IEnumerable<string> metrics = row.Metrics.Select(one => $"{one.Measure.Name} {one.Text}");
+        metrics = RowSummary.CaughtUpOf(row).Text is [_, ..] time
+            ? metrics.Prepend($"caught up {time}")
+            : metrics;
         html.Text(string.Join("; ", metrics.Concat(SurveyGrid.NotesOf(row)))).Raw("</td></tr>\n");
     }
 

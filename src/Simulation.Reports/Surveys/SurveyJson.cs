@@ -30,6 +30,7 @@ internal static class SurveyJson
             .With("notes", variant.Notes)
             .With("rows", RunJson.ToJsonList(variant.Rows, RowJson))
             .With("seed", variant.Seed)
+            .With("single_points", variant.Rows.Where(row => row.IsSinglePoint).Select(row => row.Fault))
             .With("start_ns", variant.Start.Nanoseconds)
             .WithOnly(
                 variant.Yearly is not null,
@@ -39,6 +40,10 @@ internal static class SurveyJson
 
     private static JsonMap RowJson(SurveyRow row) =>
         new JsonMap()
+            .With(
+                "caught_up_ns",
+                row.CaughtUp is { HasEnded: true } drained ? drained.Time.Nanoseconds : null
+            )
             .With("command", row.Command)
             .With("description", row.Description)
             .With("failed_per_second", Math.Round(row.FailedPerSecond, 3))
@@ -67,6 +72,10 @@ internal static class SurveyJson
                 )
             )
             .With("notes", row.Notes)
+            .With("outage_ns", row.Outage?.Time.Nanoseconds)
+            .With("outage_state", row.Scale == FaultScale.None ? null : row.Outage?.OutageState ?? "unknown")
+            .With("rpo_ns", row.Rpo?.Time.Nanoseconds)
+            .With("rpo_state", row.Rpo?.LossState)
             .With("status", Word(row.Status))
             .With("workloads", RunJson.ToJsonList(row.Cells, CellJson));
 
@@ -88,7 +97,10 @@ internal static class SurveyJson
             .With("are_all_losses_known", effect.AreAllLossesKnown)
             .With("checked_models", effect.Checked)
             .With("client_recovery_ns", NanosecondsOf(effect.ClientRecovery))
-            .With("early_recovery_ns", NanosecondsOf(effect.EarlyRecovery))
+            .With(
+                "early_recovery_ns",
+                effect.Outage is { HasEnded: true, Time.Nanoseconds: > 0 and var early } ? early : null
+            )
             .With("error_ratio", Math.Round(effect.ErrorRatio, 6))
             .With("failed", effect.Failed)
             .With("latency_p99_ns", effect.P99?.Nanoseconds)

@@ -103,8 +103,8 @@ internal sealed record SurveyVariant(
     public string Method =>
         IsSkeleton
             ? "Nothing was simulated, because only the dependencies are known."
-            : $"{Figures.Some(Rows.Count - 1, "fault")}, each measured from {Start} to {Start + Window} "
-                + $"with seed {Seed}.";
+            : $"{Figures.Some(Rows.Count - 1, "fault")}, with seed {Seed}. Failed requests are counted from {Start} "
+                + $"to {Start + Window}.";
 }
 
 /// <summary>A workload in a survey.</summary>
@@ -134,6 +134,33 @@ internal enum RowStatus
     NotExercised,
 }
 
+/// <summary>The part of a system that a fault hits, in the order of a survey's sections.</summary>
+internal enum FaultScale
+{
+    None,
+
+    /// <summary>One replica or place fails, which the rest should survive.</summary>
+    Part,
+
+    /// <summary>A place is cut off, and keeps running.</summary>
+    CutOff,
+
+    /// <summary>All replicas of a component or of an arbiter fail.</summary>
+    Whole,
+}
+
+/// <summary>The failure of all replicas.</summary>
+/// <param name="Mode"><c>down</c>, <c>hung</c> or <c>slow</c>.</param>
+internal sealed record WholeFailure(string Subject, string Mode);
+
+/// <summary>The node, zone, region or cloud that fails.</summary>
+/// <param name="IsLost">Whether its servers never return.</param>
+internal sealed record FailedPlace(string Level, string Name, bool IsLost)
+{
+    /// <summary>The levels, from the narrowest to the widest.</summary>
+    public static string[] Levels { get; } = ["node", "zone", "region", "cloud"];
+}
+
 /// <summary>The effect of one fault on all workloads.</summary>
 /// <param name="Fault">The fault's id, such as <c>store:slow</c>.</param>
 /// <param name="Description">The fault in words.</param>
@@ -148,6 +175,39 @@ internal sealed record SurveyRow(
     IReadOnlyList<SurveyCell> Cells
 )
 {
+    public FaultScale Scale { get; init; }
+
+    /// <summary>What fails with all its replicas, or null.</summary>
+    public WholeFailure? Whole { get; init; }
+
+    /// <summary>The place that fails, or null.</summary>
+    public FailedPlace? Place { get; init; }
+
+    /// <summary>The command that repeats the longest run.</summary>
+    public string OutageCommand { get; init; } = Command;
+
+    /// <summary>The command that repeats the run with the largest RPO.</summary>
+    public string LossCommand { get; init; } = Command;
+
+    /// <summary>The worst outage of any workload in the scenario as written, or null if none is known.</summary>
+    public SettledTime? Outage =>
+        Scale == FaultScale.None
+            ? null
+            : SettledTime.Worst(Cells.SelectMany(cell => cell.Effects.Take(1), (_, one) => one.Outage));
+
+    /// <summary>The time from the fault until all backlogs have drained, or null without backlogs.</summary>
+    public SettledTime? CaughtUp { get; init; }
+
+    /// <summary>The longest period whose writes were lost, or null if it is not known.</summary>
+    public SettledTime? Rpo { get; init; }
+
+    /// <summary>Whether one replica or place stops requests or background work, or has the only copy of data.</summary>
+    public bool IsSinglePoint =>
+        Scale == FaultScale.Part
+        && (
+            SettledTime.Worst([Outage, CaughtUp]) is { IsLasting: true } || Rpo?.State == Settlement.Permanent
+        );
+
     /// <summary>Observations that the numbers in the cells do not show.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 

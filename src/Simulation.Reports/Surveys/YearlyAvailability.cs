@@ -63,6 +63,9 @@ internal sealed record YearlyFigures(
 
     /// <summary>Whether the upper bound includes pairs that were not simulated.</summary>
     public bool HasOpenPairs { get; init; }
+
+    /// <summary>The failures whose outage outlasts their longest run, and may still end before the repair.</summary>
+    public IReadOnlyList<string> Unsettled { get; init; } = [];
 }
 
 /// <summary>The bounds of a figure.</summary>

@@ -71,6 +71,14 @@ internal static class YearlySection
         };
     }
 
+    /// <summary>Returns the sentences on what a design's downtime assumes and leaves out.</summary>
+    public static IEnumerable<string> AssumptionsOf(YearlyAvailability year) =>
+        [
+            $"The downtime assumes these rates for each node or place: {DescribeRates([new("", year)])}. "
+                + "Failures are independent, and disks survive them.",
+            .. Omissions([new("", year)], isShort: true),
+        ];
+
     /// <summary>Returns the name of a design alone if no other matrix key varies, and otherwise the label.</summary>
     private static string NameOf(SurveyVariant variant) =>
         variant is { Cell: [{ Key: "design" } only], ShowsSeed: false } ? only.Value : variant.Label;
@@ -148,10 +156,13 @@ internal static class YearlySection
             where row.Figures.Gaps.Count == 0 && row.Design.Year.VerdictOf(row.Figures) == Judgement.Unknown
             select row.Prefix
                 + (
-                    row.Figures.HasOpenPairs
+                    row.Figures.Unsettled is [_, ..] open
+                        ? $"the outage of {Names([.. open], NamesShown / 2)} outlasts its run, and decides the verdict. "
+                            + "Raise --fault-for, or lower the load."
+                    : row.Figures.HasOpenPairs
                         ? "overlaps that were not simulated decide the verdict. Raise 'availability.pairs' to "
                             + "simulate more pairs; three failures at once are never simulated."
-                        : "three failures at once decide the verdict, and are never simulated."
+                    : "three failures at once decide the verdict, and are never simulated."
                 )
         );
 

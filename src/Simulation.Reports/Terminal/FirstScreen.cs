@@ -29,7 +29,14 @@ internal static class FirstScreen
     private static Section? Results(Report report) =>
         ResultsView.Of(report, isBrief: true) is not { } view
             ? null
-            : new Section("Results", [view.Grid.ToTable("metric"), new Paragraph(view.EqualValues)])
+            : new Section(
+                "Results",
+                [
+                    view.Grid.ToTable("metric"),
+                    new Paragraph(view.EqualValues),
+                    new Paragraph(view.Footnote, Tone.Quiet),
+                ]
+            )
             {
                 Subtitle = view.Caption,
             };

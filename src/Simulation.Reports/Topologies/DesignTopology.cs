@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Simulation.Reports.Designs;
+using Simulation.Reports.Html.Parts;
+using Simulation.Results.Running;
 
 namespace Simulation.Reports.Topologies;
 
@@ -15,26 +17,37 @@ internal sealed partial record DesignTopology(string Designs, TopologyDiagram Di
     private static readonly ConditionalWeakTable<Report, IReadOnlyList<DesignTopology>> Cache = [];
 
     /// <summary>Returns the first distinct graphs of a report.</summary>
-    public static IReadOnlyList<DesignTopology> Of(Report report) => Cache.GetValue(report, Draw);
+    public static IReadOnlyList<DesignTopology> Of(Report report) =>
+        Cache.GetValue(report, _ =>
+            Of([.. report.Designs.Select(design => (design.Title, design.Runs[0].Topology))])
+        );
 
-    private static IReadOnlyList<DesignTopology> Draw(Report report)
+    /// <summary>Returns the first distinct graphs of some designs.</summary>
+    public static IReadOnlyList<DesignTopology> Of((string Title, TopologyOutcome? Topology)[] designs)
     {
         Dictionary<string, GraphLayout> layouts = new(StringComparer.Ordinal);
 
         // Tooltips name settings that the picture does not show, so they do not make it a different one.
         IEnumerable<DesignTopology> distinct =
-            from design in report.Designs.Take(DesignsMax)
-            let topology = design.Runs[0].Topology
+            from design in designs.Take(DesignsMax)
+            let topology = design.Topology
             where topology is { Members.Count: > 0 }
             let diagram = TopologyDiagram.Of(topology, Width, layouts)
             group (design.Title, Diagram: diagram) by TooltipRegex().Replace(diagram.Body, "") into same
             select new DesignTopology(
-                same.Count() == report.Designs.Count
-                    ? ""
-                    : TopologyView.List(same.Select(one => one.Title), 2),
+                same.Count() == designs.Length ? "" : TopologyView.List(same.Select(one => one.Title), 2),
                 same.First().Diagram
             );
         return [.. distinct.Take(DiagramsMax)];
+    }
+
+    /// <summary>Writes each graph under the names of its designs.</summary>
+    public static void Write(HtmlText html, IReadOnlyList<DesignTopology> graphs)
+    {
+        foreach ((string designs, TopologyDiagram diagram) in graphs)
+        {
+            (designs.Length == 0 ? html : html.Element("h3", designs)).Raw(diagram.ToHtml());
+        }
     }
 
     [GeneratedRegex("<title>[^<]*</title>")]

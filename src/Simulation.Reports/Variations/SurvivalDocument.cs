@@ -126,7 +126,7 @@ internal sealed class SurvivalDocument(VariationReport report, SurvivalReport su
                     report.StopReason is { } reason ? $"Incomplete: {reason}." : null,
                     Tone.Doubtful
                 ),
-                new LabelledLines([new("Expect", string.Join("; ", survival.Expectations))]),
+                RequirementsOf(survival),
                 new Paragraph(
                     survival.LeftOut.Count == 0
                         ? null
@@ -316,4 +316,18 @@ internal sealed class SurvivalDocument(VariationReport report, SurvivalReport su
             + "other homes, cheaper sites, more than three sites, larger servers, witnesses, timeouts "
             + "and pairs of settings.";
     }
+
+    private static LabelledLines RequirementsOf(SurvivalReport survival) =>
+        new([
+            new("Expect", string.Join("; ", survival.Expectations)),
+            .. LabelledLine.Under(
+                "Assumed",
+                survival.AssumedOutageMax is { } limit
+                    ?
+                    [
+                        $"an outage ends within about {Figures.Length(limit)}; expect 'rto' to set another limit",
+                    ]
+                    : []
+            ),
+        ]);
 }

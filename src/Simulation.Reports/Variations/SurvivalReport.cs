@@ -1,4 +1,5 @@
 using Simulation.Kernel.Quantities;
+using Simulation.Kernel.Time;
 using Simulation.Reports.Surveys;
 using Simulation.Results.Running;
 
@@ -14,6 +15,9 @@ internal sealed record SurvivalReport(string Level, string LatencyLabel, IReadOn
 {
     /// <summary>The expectations as written.</summary>
     public IReadOnlyList<string> Expectations { get; init; } = [];
+
+    /// <summary>The limit on an outage that the search applies because a design has none, or null.</summary>
+    public SimDuration? AssumedOutageMax { get; init; }
 
     /// <summary>Those that depend on the file's own faults and times, so that only runs with those test them.</summary>
     public IReadOnlyList<string> LeftOut { get; init; } = [];

@@ -76,6 +76,9 @@ public sealed record HeadlineOutcome(string Key, string Label, MetricUnit Unit)
     /// <summary>Whether the value counts a script's failed requests, which its availability hides.</summary>
     internal bool CountsRuns { get; init; }
 
+    /// <summary>Whether it is the throughput of a closed loop, or of clients that a fault stopped.</summary>
+    internal bool HasVariableLoad { get; init; }
+
     /// <summary>The component whose metric or events are measured, or null.</summary>
     internal string? Component { get; init; }
 

@@ -79,6 +79,9 @@ internal sealed class TableHeadlines(ScenarioCell cell, RunResult run, Window me
                 Label = (run.Workloads.Count == 1 ? "" : workload.Name + ": ") + "throughput",
                 Claim = whole.Claim with { Workload = workload.Name },
                 Value = whole.Value / ActiveFractionOf(workload),
+                HasVariableLoad =
+                    workload.Windows.Any(window => window.SilentClients > 0)
+                    || cell.Workloads.Any(one => one.Name == workload.Name && one.IsClosedLoop),
             }
             : null;
 

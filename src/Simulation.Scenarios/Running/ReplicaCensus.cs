@@ -1,5 +1,6 @@
 using Simulation.Components;
 using Simulation.Kernel;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 
@@ -20,6 +21,11 @@ internal sealed record CensusEntry(
 /// <summary>Records the replicas of each component at the end of a run, without changing the run.</summary>
 internal sealed class ReplicaCensus
 {
+    /// <summary>The role of the processes that decide a store's failovers.</summary>
+    public const string ArbiterRole = "arbiter";
+
+    private readonly Dictionary<string, IReadOnlyList<string>> _hosts = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _arbitrated = new(StringComparer.Ordinal);
     private readonly MessageCounter _counter = new();
     private readonly Dictionary<string, IReadOnlyList<CensusEntry>> _replicas = new(StringComparer.Ordinal);
     private readonly HashSet<string> _usedNodes = new(StringComparer.Ordinal);
@@ -36,19 +42,26 @@ internal sealed class ReplicaCensus
     /// <summary>Returns a component's running replicas, or null if it has no processes.</summary>
     public IReadOnlyList<CensusEntry>? Of(string component) => _replicas.GetValueOrDefault(component);
 
+    /// <summary>Returns the nodes on which a component has a replica, or can start one.</summary>
+    public IReadOnlyList<string> HostsOf(string component) => _hosts.GetValueOrDefault(component, []);
+
+    /// <summary>Returns whether separate processes decide a component's failovers.</summary>
+    public bool HasArbiter(string component) => _arbitrated.Contains(component);
+
     /// <summary>Starts to count the messages that each process is sent.</summary>
     public void Attach(World world) => world.Network.AddRule(_counter);
 
     /// <summary>Returns the recorded data, for a census in another process.</summary>
-    public CensusSnapshot ToSnapshot() => new(_replicas, [.. _usedNodes]);
+    public CensusSnapshot ToSnapshot() => new(_replicas, [.. _usedNodes], _hosts, [.. _arbitrated]);
 
     /// <summary>Adds the data that a census in another process has recorded.</summary>
     public void Restore(CensusSnapshot snapshot)
     {
         _usedNodes.UnionWith(snapshot.UsedNodes);
+        _arbitrated.UnionWith(snapshot.Arbitrated);
         foreach (var (component, replicas) in snapshot.Replicas)
         {
-            _replicas[component] = replicas;
+            (_replicas[component], _hosts[component]) = (replicas, snapshot.Hosts[component]);
         }
     }
 
@@ -64,6 +77,15 @@ internal sealed class ReplicaCensus
             if (FaultTargets.ReplicasOf(world, component) is { } replicas)
             {
                 _replicas[component] = [.. replicas.Select(processes => StateOf(world.Roles, processes))];
+                var own = ComponentProcesses.Of(world, component);
+                _hosts[component] =
+                [
+                    .. own.All.Select(one => one.Node.Name).Distinct(StringComparer.Ordinal),
+                ];
+                if (own.Applications.Any(one => world.Roles.Of(one) == ArbiterRole))
+                {
+                    _arbitrated.Add(component);
+                }
             }
         }
     }

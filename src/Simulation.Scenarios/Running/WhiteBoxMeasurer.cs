@@ -18,14 +18,16 @@ internal static class WhiteBoxMeasurer
     /// </summary>
     /// <param name="run">The workload's recorded data.</param>
     /// <param name="models">The black-box verdicts, which are based on what the clients observed.</param>
+    /// <param name="allVerdicts">Those and the verdicts that only name the observed consistency.</param>
     /// <param name="notes">The intermediate results that checkers share.</param>
     public static IReadOnlyList<WhiteBoxOutcome> Measure(
         WorkloadRecord run,
         IReadOnlyList<ModelOutcome> models,
+        IReadOnlyList<ModelOutcome> allVerdicts,
         JudgeNotes notes
     ) =>
         run.Truth is { Changes.Count: > 0 } truth
-            ? [.. CheckGuarantees(run, truth, models), .. CheckTransactions(run, truth, models, notes)]
+            ? [.. CheckGuarantees(run, truth, allVerdicts), .. CheckTransactions(run, truth, models, notes)]
             : [];
 
     private static IEnumerable<WhiteBoxOutcome> CheckGuarantees(

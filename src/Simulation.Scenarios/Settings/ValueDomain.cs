@@ -78,6 +78,12 @@ internal sealed record ValueDomain
         };
     }
 
+    /// <summary>Reads a duration, which a vendor may write as a bare number. Returns null for other text.</summary>
+    public SimDuration? DurationOf(string text) =>
+        QuantityText.TryDuration(text, out SimDuration time, out _) ? time
+        : IsDuration && Read(text) is { } quantity ? new SimDuration((long)quantity.Measure)
+        : null;
+
     public static ValueDomain Of(ModelSetting setting) =>
         setting.Type is SettingType.Count or SettingType.Duration or SettingType.Size
             ? new()

@@ -49,7 +49,7 @@ public sealed class ScriptedRequestTests
     [SlowTheory]
     [InlineData(Reads + Write, "rate: 12/s", 1, "10% of the single calls of buyers failed")]
     [InlineData(Retries, "rate: 12/s", 1, "100%")]
-    [InlineData(Fallback, Job, 0, "50% of the single calls of buyers failed")]
+    [InlineData(Fallback, Job, 0, "51% of the single calls of buyers failed")]
     [InlineData("await sleep(3000); " + Fallback, "rate: 12/s", 0, "buyers")]
     public void A_survey_limits_the_failed_runs(string body, string load, int exit, string text)
     {

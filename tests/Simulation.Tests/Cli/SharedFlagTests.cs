@@ -42,6 +42,7 @@ public sealed class SharedFlagTests
         ("--fault", "survey takes patterns, and the others take one id"),
         ("--listen", "serve has a separate --port"),
         ("--model", "check takes a list with commas, and bench models repeats the flag"),
+        ("--only", "compare repeats the flag, and bench measures one part"),
         ("--survive", "capacity repeats the flag, and vary searches the layouts of one level"),
     ];
 

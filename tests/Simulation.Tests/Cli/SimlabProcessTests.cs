@@ -77,7 +77,7 @@ public sealed class SimlabProcessTests
             """
         );
 
-        (int exit, string output, _) = SimlabProgram.Run(["compare", file, "--seeds", "2"]);
+        (int exit, string output, _) = SimlabProgram.Run(["compare", file, "--seeds", "2", "-o", "json"]);
         File.AppendAllText(file, "\nno-key: 1\n");
         (int refused, _, string error) = SimlabProgram.Run(["compare", file]);
         File.Delete(file);

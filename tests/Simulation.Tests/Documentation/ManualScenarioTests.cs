@@ -31,12 +31,10 @@ public sealed class ManualScenarioTests
             Assert.Equal((outcome.That, Judgement.Held), (outcome.That, outcome.Judgement))
         );
 
-    [SlowTheory]
-    [InlineData("README.md")]
-    [InlineData("src/docs/scripts.md")]
-    public void The_sale_oversells_until_the_fix_on_the_page_is_applied(string path)
+    [SlowFact]
+    public void The_sale_oversells_until_the_fix_on_the_page_is_applied()
     {
-        MarkdownPage page = new(path);
+        MarkdownPage page = new("src/docs/scripts.md");
         string sale = Assert.Single(page.Scenarios);
         string fix = Assert.Single(page.CodeWords, code => code.StartsWith("if (", StringComparison.Ordinal));
         string fixedSale = sale.Replace("await db.put(\"stock\", left - 1);", fix, StringComparison.Ordinal);

@@ -50,7 +50,7 @@ public sealed class FirstScreenTests
             """
         );
 
-        Assert.Matches("linearizable check +holds +holds", Brief(report));
+        Assert.Matches(@"\(linearizable\) +held +held", Brief(report));
     }
 
     [Fact]
@@ -297,12 +297,6 @@ public sealed class FirstScreenTests
     [InlineData("monotonic-reads / read-your-writes", "varies by seed")]
     public void The_observed_consistency_is_what_held_under_every_seed(string seeds, string expected) =>
         Assert.Equal(expected, ObservedConsistency.Common(ParseObserved(seeds)).ToString());
-
-    [Theory]
-    [InlineData("causal + consistent-prefix / pram", "causal / writer order (pram)")]
-    [InlineData("causal + consistent-prefix / causal", "causal + consistent-prefix / causal")]
-    public void Shorter_names_never_hide_a_difference_between_designs(string designs, string expected) =>
-        Assert.Equal(expected, string.Join(" / ", ObservedConsistency.Shorten(ParseObserved(designs))));
 
     internal static Report Run(string scenario) => Run(TestScenario.Load(scenario));
 

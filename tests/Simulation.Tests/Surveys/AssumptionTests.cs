@@ -194,7 +194,7 @@ public sealed class AssumptionTests
 
         SurveyCell cell = new("users", [bad, good], Certainty.LowerBound);
 
-        Assert.Equal(("5-98%+", "12 s-never"), (cell.Errors, cell.Recovery));
+        Assert.Equal(("5-98%+", "12 s-over 60 s"), (cell.Errors, cell.Recovery));
     }
 
     [Fact]
@@ -212,7 +212,7 @@ public sealed class AssumptionTests
 
         string output = Simlab(Scenario, "survey", "-", "--fault", "db:primary-down", "--no-report").Output;
 
-        Assert.Matches(@"db:primary-down .* [4-9](\.\d)? s\*", output);
+        Assert.Matches(@"db:primary-down .* [4-9](\.\d)? s", output);
     }
 
     private static string With(string entry) => $"{Shop}assumptions: [{entry}]\n";

@@ -123,7 +123,7 @@ public sealed class SurveyCoverageTests
 
         Assert.Equal(
             (exit, retry.Length > 0),
-            (result.Exit, result.Output.Contains("never", StringComparison.Ordinal))
+            (result.Exit, result.Output.Contains("has not recovered", StringComparison.Ordinal))
         );
     }
 

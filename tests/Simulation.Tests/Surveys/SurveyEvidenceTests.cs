@@ -124,7 +124,7 @@ public sealed class SurveyEvidenceTests
                 names.Select(name => $"  - {{name: {name}, target: web, endpoint: {name}, rate: 5/s}}\n")
             );
 
-        string[] lines = Survey(scenario, "--fault", "web:slow").Output.Split('\n');
+        string[] lines = Survey(scenario, "--fault", "web:slow", "--all").Output.Split('\n');
 
         Assert.Equal(
             3,

@@ -79,13 +79,13 @@ public sealed class SurveyRecoveryTests
         );
 
     [Theory]
-    [InlineData(22, 2, "recovery 22 s*")]
+    [InlineData(22, 2, "recovery 22 s")]
     [InlineData(2, 22, "recovery 22 s")]
     public void The_longer_of_two_outages_is_shown_and_judged(int early, int late, string shown)
     {
         WorkloadEffect effect = new(1000, 100, null)
         {
-            EarlyRecovery = new(early.Seconds, IsComplete: true),
+            Outage = new(early.Seconds),
             ClientRecovery = new(late.Seconds, IsComplete: true),
         };
         SurveyRow row = new(

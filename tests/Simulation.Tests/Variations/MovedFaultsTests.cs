@@ -102,7 +102,14 @@ public sealed class MovedFaultsTests
             ],
         };
         ReplicaCensus census = new();
-        census.Restore(new(replicas, nodes));
+        census.Restore(
+            new(
+                replicas,
+                nodes,
+                replicas.ToDictionary(one => one.Key, IReadOnlyList<string> (_) => nodes),
+                []
+            )
+        );
         return new(run, census);
     }
 }

@@ -11,13 +11,8 @@ internal static class TopologySection
 {
     private const double PreviewWidth = 640;
 
-    public static void Write(HtmlText html, Report report)
-    {
-        foreach ((string designs, TopologyDiagram diagram) in DesignTopology.Of(report))
-        {
-            (designs.Length == 0 ? html : html.Element("h3", designs)).Raw(diagram.ToHtml());
-        }
-    }
+    public static void Write(HtmlText html, Report report) =>
+        DesignTopology.Write(html, DesignTopology.Of(report));
 
     /// <summary>Returns the calls, the stage and the faults of a scenario that has not run, for the editor.</summary>
     public static string Preview(TopologyOutcome topology)

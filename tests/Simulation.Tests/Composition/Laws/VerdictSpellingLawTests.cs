@@ -221,10 +221,8 @@ public sealed class VerdictSpellingLawTests
         MetricSelection selection = new([], null, rules.Select(rule => FailureRule.ParseAnyMetric(rule)!));
         string[] workloads = [.. cell.Workloads.Select(one => one.Name)];
         selection.Validate(workloads, cell.Measuring(selection.RequestsFor(workloads)).RequestedMetrics);
-        IEnumerable<MetricRequest> requests = surveyed
-            .Select(rule => rule.Metric)
-            .OfType<SurveyMetric>()
-            .Select(metric => SurveyRuleReader.RequestOf(metric, plan.Schedule))
+        IEnumerable<MetricRequest> requests = SurveyRuleReader
+            .RequestsFor(surveyed, cell, plan.Schedule)
             .Union(selection.RequestsFor(workloads));
 
         RunResult run = TestScenario.RunWithNamedModels(cell.Measuring([.. requests]));
@@ -237,10 +235,12 @@ public sealed class VerdictSpellingLawTests
             null
         );
         SingleFault fault = SingleFault.Down("db");
-        SurveyRow row = new SurveyRows(plan, surveyed, _ => "").Of(
+        FaultMeasurement seen = FaultMeasurement.Of(run, cell, plan.Schedule, fault);
+        SettlingTrial trial = new(new(plan, new(), [fault]), fault, null, seen.RelativeTo(seen));
+        SurveyRow row = new SurveyRows(plan, surveyed, (_, _) => "").Of(
             [fault],
             [
-                [new(FaultMeasurement.Of(run, cell, plan.Schedule, fault), null)],
+                [new(trial.Result(), null)],
             ]
         )[0];
         return

@@ -9,6 +9,9 @@ namespace Simulation.Tests.Reports.Setup;
 public sealed class ScreenCaseTests
 {
     private const string Requests = "availability, throughput, p50 latency, p99 latency";
+
+    /// <summary>The rows if over 95% of a fixed rate is served, so that the throughput says nothing.</summary>
+    private const string Served = "availability, p50 latency, p99 latency";
     private const string Api = "duration: 10s\ncomponents: {api: {kind: service, workers: 8}}\n";
 
     [SlowTheory, Landing]
@@ -16,10 +19,10 @@ public sealed class ScreenCaseTests
     [InlineData("hot-key", $"{Requests}, db: requests on the busiest shard")]
     [InlineData(
         "consumer",
-        $"served during 'dies', {Requests}, mail: max consumer lag, mail: p99 end-to-end latency, mail: redeliveries"
+        $"served during 'dies', {Served}, mail: max consumer lag, mail: p99 end-to-end latency, mail: redeliveries"
     )]
     [InlineData("shared-router", $"served during 'down', {Requests}, RTO")]
-    [InlineData("home-product", $"{Requests}, p90 latency")]
+    [InlineData("home-product", $"{Served}, p90 latency")]
     [InlineData("failures-not-shown", Requests)]
     [InlineData("usual-failures", $"served during 'blip', {Requests}")]
     [InlineData("region-cut", $"served during 'cut' in near, served during 'cut' in far, {Requests}, RTO")]
@@ -129,10 +132,10 @@ public sealed class ScreenCaseTests
         );
 
         Assert.Equal(
-            $"{Requests}, p90 latency, throughput during 0s..1s, throughput during 0s..2s, throughput during 0s..3s",
+            $"{Served}, p90 latency, throughput during 0s..1s, throughput during 0s..2s, throughput during 0s..3s",
             LabelsOf(report)
         );
-        Assert.Equal(4 + 6, ResultsView.Of(report)!.Shown.Count);
+        Assert.Equal(3 + 6, ResultsView.Of(report)!.Shown.Count);
     }
 
     [Theory]
@@ -208,7 +211,7 @@ public sealed class ScreenCaseTests
                         + "workload: [{name: users, target: api, rate: 20/s, arrival: constant}]"
                 )
             )
-            .Shows("In every design: availability 100.0%; throughput 20/s.");
+            .Shows("In every design: availability 100.0%.");
 
     [Fact]
     public void The_row_of_an_expectation_that_a_restart_decided_has_that_value()

@@ -26,7 +26,7 @@ public sealed class ComparedDifferenceTests
 
         Assert.Equal(
             warns,
-            Screen(scenario, "compare", "-")
+            Screen(scenario, "compare", "-", "--only", "as-written")
                 .Contains("For cassandra: Assumption other-region", StringComparison.Ordinal)
         );
     }
@@ -46,7 +46,7 @@ public sealed class ComparedDifferenceTests
 
         Assert.Equal(
             warns,
-            Screen(scenario, "compare", "-")
+            Screen(scenario, "compare", "-", "--only", "as-written")
                 .Contains($"For {capacity}: Known gap in the model of db", StringComparison.Ordinal)
         );
     }
