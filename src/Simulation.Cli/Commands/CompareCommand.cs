@@ -164,6 +164,7 @@ internal sealed class CompareCommand : Command
 
         if (parts is { } sections)
         {
+            files = ScenarioFile.WithShortLabels(files);
             return Tabulate(parsed, inputs, files, new(_laboratory, runner, files, sections), runner);
         }
 
@@ -177,7 +178,7 @@ internal sealed class CompareCommand : Command
         return Compare(parsed, inputs, files, by, rounds, runner);
     }
 
-    /// <summary>Prints the table, which judges nothing. The runs as written also give the tables of significance.</summary>
+    /// <summary>Prints the table, which has no verdict. Its runs also give the tables of significance.</summary>
     private ExitCode Tabulate(
         ParseResult parsed,
         List<ComparedInput> inputs,
@@ -209,11 +210,13 @@ internal sealed class CompareCommand : Command
         ReportPrinter printer = _output.Read(parsed, _shell);
         string? by = parsed.GetValue(_byKey) ?? (files is [{ VariedKeys: [var only] }] ? only : null);
         bool hasSeveral = files is not [{ VariedKeys: [] }];
+        bool showsTests = GlobalFlags.IsVerbose(parsed) || OverviewFlag.AsksForSignificance(parsed, printer);
         ComparisonSet? set =
-            hasSeveral || by is not null || parsed.GetValue(_baseline) is not null
+            (hasSeveral && showsTests)
+            || parsed.GetValue(_byKey) is not null
+            || parsed.GetValue(_baseline) is not null
                 ? SetOf(parsed, inputs, by)
                 : null;
-        bool showsTests = GlobalFlags.IsVerbose(parsed) || OverviewFlag.AsksForSignificance(parsed, printer);
         bool isPartial = new OverviewPrinter(_shell, parsed, printer).Print(
             builder,
             files,

@@ -42,7 +42,7 @@ internal sealed class OverviewFlag
         string? rival = Array.Find(Rivals, name => IsGiven(parsed, name))
             ?? (
                 printer.Format is OutputFormat.Csv or OutputFormat.JUnit or OutputFormat.GitHub
-                    ? $"-o {printer.Format}"
+                    ? $"-o {printer.Format}".ToLowerInvariant()
                 : inputs.Any(input => input.IsStored) ? "a stored result"
                 : isReal ? "real systems"
                 : null

@@ -51,7 +51,9 @@ internal sealed class OutageRunner(SurveyPlan plan, DerivedRuns runs, string lab
     /// <summary>The first observation. A slow workload needs longer to send enough requests.</summary>
     private SimDuration Wait => new[] { SurveySchedule.PermanentWatchMin, plan.Schedule.Window / 2 }.Max();
 
-    private SimDuration Hold => plan.Settings.Window ?? (Wait + plan.Horizon.ExpiryWatch);
+    private SimDuration Hold =>
+        plan.Settings.Window
+        ?? (plan.Horizon.ExpiryWatch <= plan.Horizon.Affordable ? Wait + plan.Horizon.ExpiryWatch : Wait);
 
     private SimDuration Recovery => plan.Settings.Recovery ?? (Wait + _failBackDelay);
 

@@ -374,7 +374,7 @@ internal sealed class DesignSearch : ILoadSearch
         foreach (WorkloadLoad one in low.Outcome.Workloads.Where(one => one.Aborted > one.Requests / 100))
         {
             yield return $"At the sustained load, {CapacityText.Percent((double)one.Aborted / one.Requests)} of the "
-                + $"transactions of {one.Name} abort. The limit is set by --max-aborts.";
+                + $"transactions of {one.Name} abort. 'simlab capacity --max-aborts' sets the limit.";
         }
 
         if (low.Requests < RunLength.QuickRequests && IsComplete && !_options.IsRough)

@@ -44,7 +44,11 @@ internal sealed class RunLength(SimDuration writtenDuration, double smallestBudg
             ? DelayOf(lowest)
             : null;
         double requests = probe.IsPrecise ? RequestsNear(bracket.High ?? bracket.Low!) : QuickRequests;
-        return Of(probe.Rate, requests, delay);
+
+        // No request fails if a consumer is overloaded, and a short run misses an overload of 5%.
+        bool needsLength =
+            probe.IsPrecise && bracket.High is { } high && QueueGrowth.GrowingBacklogs(high.Outcome).Any();
+        return Of(probe.Rate, requests, delay, needsLength);
     }
 
     /// <summary>Returns the same times for the run that measures the errors at a light load.</summary>
@@ -55,7 +59,12 @@ internal sealed class RunLength(SimDuration writtenDuration, double smallestBudg
     public (SimDuration Settling, SimDuration Measured) OfStated(double rate, LoadPoint light) =>
         Of(rate, RequestsNear(light), DelayOf(light));
 
-    private (SimDuration Settling, SimDuration Measured) Of(double rate, double requests, double? delay)
+    private (SimDuration Settling, SimDuration Measured) Of(
+        double rate,
+        double requests,
+        double? delay,
+        bool needsLength = false
+    )
     {
         double longest = Math.Max(
             writtenDuration.TotalSeconds,
@@ -63,7 +72,7 @@ internal sealed class RunLength(SimDuration writtenDuration, double smallestBudg
         );
         double seconds = fixedLength?.TotalSeconds
             ?? (
-                IsShort
+                IsShort && !needsLength
                     ? Math.Max(
                         Math.Min(requests / ShortDivisor / rate, longest),
                         Math.Max(ShortSeconds, 4 * delay ?? 0)

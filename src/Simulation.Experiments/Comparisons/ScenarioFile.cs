@@ -9,13 +9,28 @@ namespace Simulation.Experiments.Comparisons;
 /// <param name="Index">Its position among all arguments.</param>
 internal sealed record ScenarioFile(int Index, ScenarioSource Source, LoadedScenario Scenario)
 {
+    /// <summary>The name among other files.</summary>
+    public string Label { get; init; } = Source.Path;
+
+    /// <summary>Labels files without their folders and extensions, if that leaves them distinct.</summary>
+    public static List<ScenarioFile> WithShortLabels(List<ScenarioFile> files)
+    {
+        List<ScenarioFile> labelled = files.ConvertAll(file =>
+            file with
+            {
+                Label = Path.GetFileNameWithoutExtension(file.Label),
+            }
+        );
+        return labelled.DistinctBy(file => file.Label, StringComparer.Ordinal).Count() == files.Count
+            ? labelled
+            : files;
+    }
+
     /// <summary>Describes the file's designs, optionally with its name as their first matrix value.</summary>
     public IEnumerable<BuiltDesign> Describe(bool isNamed) =>
         BuiltSystems
             .Of(Scenario.Runs)
-            .Select(design =>
-                isNamed ? design with { Cell = [new("file", Source.Path), .. design.Cell] } : design
-            );
+            .Select(design => isNamed ? design with { Cell = [new("file", Label), .. design.Cell] } : design);
 
     /// <summary>The matrix keys that have several values.</summary>
     public string[] VariedKeys =>

@@ -242,9 +242,19 @@ internal sealed class TrialChecker(TrialPlan plan, LayoutTrial trial, string lat
             return;
         }
 
+        // The limit on requests can end the longest run before the timers have expired.
+        Horizon horizon = plan.Scenarios.Plan.Horizon;
+        bool isCutShort =
+            trial.NeedsRecovery
+            && horizon.After(_timed.Length) is null
+            && !horizon.IsReachedBy(_timed.Length);
         string failure = trial.NeedsRecovery ? NoRecovery : $"falls behind {trial.Condition}";
         rejections.Add(
-            new(DropKind.Failed, RejectionCause.NoRecovery, $"{failure}: {fact}")
+            new(
+                isCutShort ? DropKind.Unknown : DropKind.Failed,
+                RejectionCause.NoRecovery,
+                $"{failure}: {fact}"
+            )
             {
                 Component = backlog.Component,
             }

@@ -1,11 +1,9 @@
-using Simulation.Components;
 using Simulation.Experiments.Surveys;
 using Simulation.Kernel.Time;
 using Simulation.Reports.Comparisons;
 using Simulation.Reports.Documents;
 using Simulation.Reports.Surveys;
 using Simulation.Scenarios.Loading;
-using Simulation.Scenarios.Setup;
 
 namespace Simulation.Experiments.Overviews;
 
@@ -61,13 +59,6 @@ internal sealed class FailureSection(OverviewDesigns designs, IReadOnlyList<Desi
             ),
         ];
 
-    /// <summary>Returns whether every store promises to keep the writes that it has acknowledged.</summary>
-    private static bool IsDurable(ScenarioCell cell) =>
-        cell
-            .Components.Where(one => one is { Kind.HoldsData: true, Options: not ICacheOptions })
-            .SelectMany(store => StoreAssurance.ForEachCaller(cell, store))
-            .All(promise => promise?.CanLoseAcknowledgedWrites == false);
-
     private static bool IsSettled(SurveyRow row) =>
         row
             is {
@@ -95,14 +86,13 @@ internal sealed class FailureSection(OverviewDesigns designs, IReadOnlyList<Desi
             : null;
 
     private static OverviewCell OutageOf(SurveyRow row) =>
-        new(
-            row.Outage?.OutageState ?? "unknown",
-            row.Outage?.Time.Nanoseconds,
-            RowSummary.OutageOf(row, namesWorkload: false)
-        )
+        Shown(row.Outage?.OutageState, row.Outage, RowSummary.OutageOf(row, namesWorkload: false)) with
         {
             Command = row.Outage == SettledTime.Zero ? null : row.OutageCommand,
         };
+
+    private static OverviewCell Shown(string? state, SettledTime? period, Cell cell) =>
+        new(state is null || cell.Tone == Tone.Doubtful ? "unknown" : state, period?.Time.Nanoseconds, cell);
 
     private static OverviewCell CatchUpOf(SurveyRow row) =>
         RowSummary.CaughtUpOf(row) is { Text.Length: > 0 } cell
@@ -115,16 +105,16 @@ internal sealed class FailureSection(OverviewDesigns designs, IReadOnlyList<Desi
     private static OverviewCell LossOf(SurveyRow row, bool canLose) =>
         RowSummary.LossesOf(row) switch
         {
-            var cell when RowSummary.HasLosses(row) || row.Rpo?.Time > SimDuration.Zero => new(
-                row.Rpo?.LossState ?? "unknown",
-                row.Rpo?.Time.Nanoseconds,
+            var cell when RowSummary.HasLosses(row) || row.Rpo?.Time > SimDuration.Zero => Shown(
+                row.Rpo?.LossState,
+                row.Rpo,
                 cell
-            )
+            ) with
             {
                 Command = row.LossCommand,
             },
             { Text.Length: 0 } => OverviewCell.Absent,
-            var cell => new(OverviewCell.Measured, 0L, canLose ? $"{cell.Text}*" : cell)
+            var cell => new(OverviewCell.Measured, 0L, canLose ? $"{cell.Text} seen*" : cell)
             {
                 IsPromised = canLose ? false : null,
             },
@@ -158,7 +148,7 @@ internal sealed class FailureSection(OverviewDesigns designs, IReadOnlyList<Desi
                 return new(
                     OverviewCell.Measured,
                     Array.ConvertAll(names, name => new PlaceFailure(level, name, PlaceFailure.Lost).Id),
-                    new(level == "node" ? text : $"{level} {text}", Tone.Bad)
+                    new($"{level} {text}", Tone.Bad)
                 )
                 {
                     Command = rows.FirstOrDefault()?.OutageCommand,
@@ -186,7 +176,7 @@ internal sealed class FailureSection(OverviewDesigns designs, IReadOnlyList<Desi
                             : ofOnlyPlace(design.Cell),
                         var rows when rows.Any(row => row.Status != RowStatus.Measured) =>
                             OverviewCell.Unknown,
-                        var rows => cellOf(rows.MaxBy(rank)!, !IsDurable(design.Cell)),
+                        var rows => cellOf(rows.MaxBy(rank)!, FaultReach.LossyStoresOf(design.Cell).Any()),
                     })];
         static (Settlement, SimDuration) RankOf(SettledTime? time) =>
             (time?.State ?? Settlement.Ended, time?.Time ?? SimDuration.Zero);
@@ -211,10 +201,10 @@ internal sealed class FailureSection(OverviewDesigns designs, IReadOnlyList<Desi
         }
 
         OverviewCell[] losses = Worst(
-            row => (RankOf(row.Rpo), RowSummary.HasLosses(row)),
+            row => RowSummary.RankOfLosses(row),
             LossOf,
             cell =>
-                cell.Components.Any(one => one.Kind.HoldsData)
+                cell.Components.Any(FaultReach.IsStore)
                     ? new(Endless.LossState, null, new(Endless.LossText, Tone.Bad))
                     : OverviewCell.Absent
         );

@@ -15,7 +15,8 @@ namespace Simulation.Experiments.Overviews;
 /// only if clients move between replicas that are cut off from each other.
 /// </summary>
 /// <param name="Index">The index of the workload whose requests the probe copies.</param>
-internal sealed record GuaranteeProbe(ScenarioCell Cell, int Index)
+/// <param name="Covered">The names of all workloads that make such requests.</param>
+internal sealed record GuaranteeProbe(ScenarioCell Cell, int Index, string[] Covered)
 {
     public const int CutCount = 3;
 
@@ -58,8 +59,20 @@ internal sealed record GuaranteeProbe(ScenarioCell Cell, int Index)
                     && one.Item is { Kind: "register", Run: null }
                     && WorkloadReach.ReadsFromStores(cell, one.Item)
                 )
-                .DistinctBy(one => (one.Item.Target, one.Item.Endpoint, one.Item.Reads, one.Item.Writes))
-                .Select(one => new GuaranteeProbe(cell, one.Index)),
+                .GroupBy(one =>
+                    (
+                        one.Item.Target,
+                        one.Item.Endpoint,
+                        one.Item.Reads,
+                        one.Item.Writes,
+                        Roam: RoamOf(one.Item)
+                    )
+                )
+                .Select(same => new GuaranteeProbe(
+                    cell,
+                    same.First().Index,
+                    [.. same.Select(one => one.Item.Name)]
+                )),
         ];
 
     public static string CutId(int index) => $"cut-{index + 1}";
@@ -90,7 +103,7 @@ internal sealed record GuaranteeProbe(ScenarioCell Cell, int Index)
             .With("workload.0.starts", $"{start}s")
             .With("workload.0.clients", ClientPlaces())
             .With("workload.0.rate", $"{rate}/s")
-            .With("workload.0.roam", Workload.HasRoam ? $"{Workload.Roam}" : "100%")
+            .With("workload.0.roam", RoamOf(Workload))
             .With("workload.0.keys", "{count: 8}")
             .With("workload.0.mix", "{read: 60%, write: 40%}")
             .With(
@@ -128,6 +141,8 @@ internal sealed record GuaranteeProbe(ScenarioCell Cell, int Index)
             select unit,
         ];
     }
+
+    private static string RoamOf(WorkloadOptions workload) => workload.HasRoam ? $"{workload.Roam}" : "100%";
 
     private string ClientPlaces()
     {

@@ -144,10 +144,14 @@ internal sealed class GuaranteeSection(OverviewDesigns designs)
         ];
     }
 
-    private static Sample[] AsWritten(OverviewDesign design, string workload) =>
+    private static Sample[] AsWritten(OverviewDesign design, params string[] workloads) =>
         [
             .. design.Runs.Select(run => new Sample(
-                [.. run.Written!.Guarantees.Where(one => one.Workload == workload)],
+                [
+                    .. run.Written!.Guarantees.Where(one =>
+                        workloads.Contains(one.Workload, StringComparer.Ordinal)
+                    ),
+                ],
                 run.FindCommand!
             )),
         ];
@@ -228,7 +232,7 @@ internal sealed class GuaranteeSection(OverviewDesigns designs)
     )
     {
         // A pass as written is no evidence, because that load may not exercise the guarantee.
-        IEnumerable<Sample> violations = AsWritten(design, probe.Workload.Name)
+        IEnumerable<Sample> violations = AsWritten(design, probe.Covered)
             .Select(run =>
                 run with
                 {

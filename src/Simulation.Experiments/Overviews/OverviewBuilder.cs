@@ -118,7 +118,7 @@ internal sealed class OverviewBuilder(
                 .Cell.Where(value => varied.Contains(value.Key))
                 .Select(BuiltDesign.NameOf);
             string own = Redaction.Mask(string.Join(' ', values));
-            return files.Count > 1 ? $"{file.Source.Path} {own}".TrimEnd()
+            return files.Count > 1 ? $"{file.Label} {own}".TrimEnd()
                 : own.Length > 0 ? own
                 : file.Scenario.Name;
         }

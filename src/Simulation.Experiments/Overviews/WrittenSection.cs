@@ -28,7 +28,7 @@ internal sealed class WrittenSection(IReadOnlyList<ScenarioCell> cells)
             : Array.Empty<Metric>(),
         new("p50", "p50 latency", new("p50(latency)"), RealBound.Latency),
         new("p99", "p99 latency", new("p99(latency)"), RealBound.Latency),
-        new("availability", "availability", new("availability"), RealBound.Availability),
+        new("availability", "requests served", new("availability"), RealBound.Availability),
         .. cells
             .SelectMany(cell =>
                 cell.Faults.Select(one => one.Id)
@@ -38,7 +38,7 @@ internal sealed class WrittenSection(IReadOnlyList<ScenarioCell> cells)
             .Take(FaultsMax)
             .Select(id => new Metric(
                 $"served during {id}",
-                $"served during '{id}'",
+                $"served during fault '{id}'",
                 new("served", id),
                 RealBound.Availability with
                 {
@@ -90,6 +90,10 @@ internal sealed class WrittenSection(IReadOnlyList<ScenarioCell> cells)
                         design.Runs.Select(run => run.UnmetPrecondition).OfType<string>().Take(1)
                     )
                 ),
+                .. SameConditions.Of(designs.Compared, FaultTouch.Of(designs.Compared))
+                    is { IsSame: false } conditions
+                    ? conditions.Messages
+                    : [],
                 .. ComparisonText.Warnings(
                     designs.Compared,
                     designs
@@ -124,7 +128,12 @@ internal sealed class WrittenSection(IReadOnlyList<ScenarioCell> cells)
                 workload: null,
                 chosen.Evidence ?? Evidence.WholeRun,
                 runs.SelectMany(run => run.MetricDoubts)
-            ) | (seeds.Any(one => one.Found.Value is null) ? RealValue.MayBeHigher : RealValue.Same);
+            )
+            | (
+                seeds.Count(one => one.Found.Value is not null) < runs.Count
+                    ? RealValue.MayBeHigher
+                    : RealValue.Same
+            );
         string plain =
             unit == MetricUnit.Count ? Figures.Count((long)number) : HeadlineRow.Format(number, unit);
         string text = HeadlineRow.Qualify(plain, number, unit, real);

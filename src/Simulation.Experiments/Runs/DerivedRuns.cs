@@ -34,13 +34,6 @@ internal sealed class DerivedRuns(BatchRunner runner, ILaboratory laboratory, Sc
 {
     public BatchRunner Runner => runner;
 
-    /// <inheritdoc cref="BatchRunner.ExpectedCount"/>
-    public int ExpectedCount
-    {
-        get => runner.ExpectedCount;
-        set => runner.ExpectedCount = value;
-    }
-
     /// <inheritdoc cref="StopRule.IsStopped"/>
     public bool IsStopped => runner.Stop.IsStopped;
 

@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Kernel.Archives;
 using Simulation.Kernel.Time;
 using Simulation.Measurement.Expressions;
@@ -54,6 +55,9 @@ internal sealed record FaultMeasurement(
     /// <summary>The largest RPO of all runs, or null if it is unknown.</summary>
     public SettledTime? Rpo { get; init; }
 
+    /// <summary>The <see cref="LostPeriod.Silence"/> of that run, or null if the fault can lose no write.</summary>
+    public SimDuration? SilenceBeforeLoss { get; init; }
+
     /// <summary>The time for which cached entries can hide the fault, or null if no run was too short.</summary>
     public SimDuration? HiddenFor { get; init; }
 
@@ -76,6 +80,9 @@ internal sealed record FaultMeasurement(
     private (SimDuration Start, SimDuration End) Watch { get; init; }
 
     private bool IsPermanent { get; init; }
+
+    /// <summary>The caches, whose dirty entries wait on purpose.</summary>
+    private HashSet<string> Caches { get; init; } = [];
 
     /// <summary>The time of the run at which the RTO ended, or null if it did not.</summary>
     private SimDuration? OutageEnd { get; init; }
@@ -176,6 +183,7 @@ internal sealed record FaultMeasurement(
             Backlogs = backlogs,
             CaughtUp = SettledTime.Worst(
                 from backlog in Backlogs
+                where !Caches.Contains(backlog.Backlog.Component)
                 let drain = (backlog with { Period = Watch }).RelativeTo(baseline.Backlogs).Recovery!
                 select drain.IsComplete ? new(drain.Time) : Unfinished
             ),
@@ -232,6 +240,7 @@ internal sealed record FaultMeasurement(
         return this with
         {
             Watch = watch,
+            Caches = [.. cell.Components.Where(one => one.Options is ICacheOptions).Select(one => one.Name)],
             IsPermanent = fault.IsPermanent,
             Watches =
             [

@@ -2,6 +2,7 @@ using Simulation.Components;
 using Simulation.Components.Workloads;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Setup;
 
 namespace Simulation.Experiments.Surveys;
 
@@ -18,7 +19,10 @@ internal sealed class FaultReach(ScenarioCell cell, ReplicaCensus census, Single
     ];
 
     /// <summary>Whether some component loses every copy of its data.</summary>
-    public bool DestroysStore => cell.Components.Any(one => one.Kind.HoldsData && IsGone(one));
+    public bool DestroysStore => cell.Components.Any(one => IsStore(one) && IsGone(one));
+
+    /// <summary>Whether a store that can lose acknowledged writes loses its leader or half of its replicas.</summary>
+    public bool HitsLossyStore => LossyStoresOf(cell).Any(one => IsDisabled(one.Name));
 
     /// <summary>Whether a component behind a cache loses its leader, or at least half of its replicas.</summary>
     public bool MayBeHiddenByCache =>
@@ -27,9 +31,22 @@ internal sealed class FaultReach(ScenarioCell cell, ReplicaCensus census, Single
             .SelectMany(cache => ComponentGraph.ReachableFrom(cell.Components, cache.Name))
             .Any(IsDisabled);
 
+    /// <summary>Returns whether a component has the data itself, which a cache does not.</summary>
+    public static bool IsStore(PlannedComponent component) =>
+        component is { Kind.HoldsData: true, Options: not ICacheOptions };
+
+    /// <summary>Returns the stores that do not promise to keep the writes that they have acknowledged.</summary>
+    public static IEnumerable<PlannedComponent> LossyStoresOf(ScenarioCell cell) =>
+        cell.Components.Where(store =>
+            IsStore(store)
+            && StoreAssurance
+                .ForEachCaller(cell, store)
+                .Any(promise => promise?.CanLoseAcknowledgedWrites != false)
+        );
+
     /// <summary>
     /// Returns whether nothing is left that could serve a workload whose requests fail. That is so if its target has
-    /// no process left, or if every component that the fault hits has none, so that no failover can be pending.
+    /// no process left, or if every component that the fault hits has none and no failover can be pending.
     /// </summary>
     public bool LeavesNoServer(WorkloadOptions workload)
     {
@@ -42,7 +59,7 @@ internal sealed class FaultReach(ScenarioCell cell, ReplicaCensus census, Single
         ];
         return census.UsedNodes.All(_lost.Contains)
             || hit.Any(one => one.Name == workload.Target && IsMissed(one))
-            || (hit.Length > 0 && hit.All(IsMissed));
+            || (hit.Length > 0 && hit.All(one => IsMissed(one) && !CanBeBypassed(one)));
     }
 
     /// <summary>Returns whether this fault loses all nodes that another one loses, and more.</summary>
@@ -50,6 +67,24 @@ internal sealed class FaultReach(ScenarioCell cell, ReplicaCensus census, Single
 
     private bool IsGone(PlannedComponent component) =>
         census.HostsOf(component.Name) is [_, ..] hosts && hosts.All(_lost.Contains);
+
+    /// <summary>A runbook can take minutes to act, as can a caller that has another target of the same kind.</summary>
+    private bool CanBeBypassed(PlannedComponent lost)
+    {
+        bool Reaches(PlannedComponent from, PlannedComponent to) =>
+            ComponentGraph
+                .ReachableFrom(cell.Components, from.Name)
+                .Contains(to.Name, StringComparer.Ordinal);
+
+        return cell.AutomationIds.Any()
+            || cell.Components.Any(other =>
+                other.Kind == lost.Kind
+                && !IsGone(other)
+                && !Reaches(other, lost)
+                && !Reaches(lost, other)
+                && cell.Components.Any(caller => Reaches(caller, lost) && Reaches(caller, other))
+            );
+    }
 
     private bool IsDisabled(string component)
     {

@@ -6,8 +6,8 @@ using Simulation.Scenarios.Loading;
 
 namespace Simulation.Experiments.Surveys;
 
-/// <summary>The runs of one fault. If a result touches an edge of its run, that edge moves and the run repeats.</summary>
-/// <remarks>The end is settled before the start. Each of the two moves with the other at its first place.</remarks>
+/// <summary>The runs of one fault. If a result touches an edge of its run, that edge moves.</summary>
+/// <remarks>The end is settled first. The start then moves with the shortest watch that shows the loss.</remarks>
 internal sealed class SettlingTrial
 {
     /// <summary>The error rate from which a workload counts as not served at all.</summary>
@@ -22,7 +22,7 @@ internal sealed class SettlingTrial
 
     /// <summary>The run with the latest start.</summary>
     private (SurveySchedule Times, FaultMeasurement Seen) _latest;
-    private bool _isStartSettled;
+    private bool _hasMovedBack;
     private bool _isAbandoned;
 
     /// <summary>Takes the first run.</summary>
@@ -39,8 +39,6 @@ internal sealed class SettlingTrial
         _longest = _lossiest = _latest = (Plan.Schedule, first);
         _isAbandoned =
             fault == SingleFault.None || first is { TouchedNothing: true } or { WhyNotApplied: not null };
-        _isStartSettled =
-            Plan.Settings.Start is not null || !(first.Loss?.Rpo > SimDuration.Zero) || LosesAll;
     }
 
     public SurveyPlan Plan { get; }
@@ -58,7 +56,17 @@ internal sealed class SettlingTrial
     private bool IsEndFixed =>
         Plan.Settings.Window is not null || (Fault.IsPermanent && Plan.Settings.Recovery is not null);
 
-    private bool LosesAll => _first.Loss is { TouchesStart: true } && _reach.DestroysStore;
+    private bool LosesAll => _lossiest.Seen.Loss is { TouchesStart: true } && _reach.DestroysStore;
+
+    /// <summary>The next start, or null. The writes of an isolated side are lost whenever a cut starts.</summary>
+    private SimDuration? NextStart =>
+        !_hasMovedBack
+        && Plan.Settings.Start is null
+        && _lossiest.Seen.Loss?.Rpo > SimDuration.Zero
+        && !LosesAll
+        && (_latest.Seen.Loss?.TouchesStart == true || Fault.Scale != FaultScale.CutOff)
+            ? _latest.Seen.Loss?.NextStart(_latest.Times.Start, Plan)
+            : null;
 
     private bool MayBeHidden =>
         Plan.Horizon.CanHideFor(Watch)
@@ -66,34 +74,15 @@ internal sealed class SettlingTrial
         && (
             Fault.StopsAllReplicas
                 ? _first.Workloads.Any(one => one.ErrorRatio < TotalErrorRatio)
-                : _longest.Seen.Workloads.All(one => one.Outage is null || one.Outage == SettledTime.Zero)
+                : _longest.Seen.Workloads.All(one => one.Outage is null || MayRestOnCache(one))
         );
 
     /// <summary>Returns the times of the next run, or null if no edge can or needs to move.</summary>
-    public SurveySchedule? Next()
-    {
-        if (_isAbandoned)
-        {
-            return null;
-        }
-
-        if (!IsEndFixed && NextWatch() is { } watch)
-        {
-            return Plan.Schedule.Watching(Fault, watch);
-        }
-
-        // The writes of an isolated side are lost whenever the cut starts.
-        bool isWanted = _latest.Seen.Loss?.TouchesStart == true || Fault.Scale != FaultScale.CutOff;
-        return
-            !_isStartSettled
-            && isWanted
-            && _latest.Seen.Loss?.NextStart(_latest.Times.Start, Plan) is { } start
-            ? Plan.Schedule with
-            {
-                Start = start,
-            }
-            : null;
-    }
+    public SurveySchedule? Next() =>
+        _isAbandoned ? null
+        : !IsEndFixed && NextWatch() is { } watch ? Plan.Schedule.Watching(Fault, watch)
+        : NextStart is { } start ? _latest.Times with { Start = start }
+        : null;
 
     /// <summary>Takes the run of <see cref="Next"/>.</summary>
     /// <param name="seen">Its measurement relative to the baseline, or null if it did not run.</param>
@@ -102,16 +91,20 @@ internal sealed class SettlingTrial
         if (seen is null)
         {
             _isAbandoned = true;
+            return;
         }
-        else if (times.Window != Plan.Schedule.Window)
+
+        bool losesMore = seen.Loss?.Rpo > (_lossiest.Seen.Loss?.Rpo ?? SimDuration.Zero);
+        _lossiest = losesMore ? (times, seen) : _lossiest;
+        if (times.Start == _latest.Times.Start && times.Window != _longest.Times.Window)
         {
             _longest = (times, seen);
+            _latest = _lossiest;
         }
         else
         {
-            _isStartSettled = times.Start < _latest.Times.Start;
-            _latest = _isStartSettled ? _latest : (times, seen);
-            _lossiest = seen.Loss?.Rpo > _lossiest.Seen.Loss!.Rpo ? (times, seen) : _lossiest;
+            _hasMovedBack = times.Start <= _latest.Times.Start;
+            _latest = _hasMovedBack ? _latest : (times, seen);
         }
     }
 
@@ -129,6 +122,7 @@ internal sealed class SettlingTrial
             LostWork = ended.LostWork,
             CaughtUp = Settle(ended.CaughtUp, isPermanent: false),
             Rpo = rpo,
+            SilenceBeforeLoss = _reach.HitsLossyStore ? _lossiest.Seen.Loss?.Silence : null,
             MetricDoubts = [.. _first.MetricDoubts.Union(ended.MetricDoubts.Where(one => one.IsModelGap))],
             HiddenFor = !IsEndFixed && MayBeHidden ? CacheExpiry.LongestIn(Plan.Cell) : null,
             OutageTimes = Plan.SettingsOf(_longest.Times),
@@ -145,6 +139,10 @@ internal sealed class SettlingTrial
             ],
         };
     }
+
+    /// <summary>The outage of a reader may have ended for another reason, and before the store returned.</summary>
+    private static bool MayRestOnCache(WorkloadEffect effect) =>
+        effect.Outage == SettledTime.Zero || effect is { Outage.HasEnded: true, AcknowledgedWrites: 0 };
 
     /// <summary>Turns the value of a metric into a lower bound if its period touches an edge of the run.</summary>
     /// <param name="isFixed">Whether the user chose that edge, so that the value applies as it is.</param>
@@ -203,7 +201,9 @@ internal sealed class SettlingTrial
     private SettledTime? Rpo() =>
         _lossiest.Seen.Loss is not { } loss ? null
         : LosesAll ? new(loss.Rpo, Settlement.Permanent)
-        : _latest.Seen.Loss is not { TouchesStart: true } || Plan.Settings.Start is not null ? new(loss.Rpo)
+        : _latest.Seen.Loss is null || (_isAbandoned && NextStart is not null)
+            ? new(loss.Rpo, Settlement.Unknown)
+        : !_latest.Seen.Loss.TouchesStart || Plan.Settings.Start is not null ? new(loss.Rpo)
         : new(
             loss.Rpo,
             Plan.Horizon.IsReachedBy(_latest.Times.Start) ? Settlement.Lasting : Settlement.Unknown
@@ -214,18 +214,21 @@ internal sealed class SettlingTrial
         WorkloadEffect late = ended.Workloads[index];
         WorkloadEffect lossy = _lossiest.Seen.Workloads[index];
         double lastErrors = _longest.Times == Plan.Schedule ? 0 : _longest.Seen.LastErrorRatios[index];
-        bool isHidden = !IsEndFixed && MayBeHidden && late.Outage == SettledTime.Zero;
+        bool isHidden = !IsEndFixed && MayBeHidden && MayRestOnCache(late);
+        int? lost = new[] { first.LostWrites, late.LostWrites, lossy.LostWrites }.Max();
         return first with
         {
             Outage = isHidden
-                ? new(SimDuration.Zero, Settlement.Unknown)
+                ? new(late.Outage!.Time, Settlement.Unknown)
                 : Settle(late.Outage, IsPermanent(index)),
             ClientRecovery = late.ClientRecovery,
             BacklogRecovery = late.BacklogRecovery,
             LaterErrorRatio = lastErrors >= first.ErrorRatio + SurveyCell.ErrorDifferenceMin ? lastErrors : 0,
-            LostWrites = new[] { first.LostWrites, lossy.LostWrites }.Max(),
+            LostWrites = lost,
             AreAllLossesKnown =
-                late.AreAllLossesKnown && (lossy.AreAllLossesKnown || _lossiest.Seen == _first),
+                late.AreAllLossesKnown
+                && (lossy.AreAllLossesKnown || _lossiest.Seen == _first)
+                && (lost is not > 0 || Rpo() is not { HasEnded: false }),
         };
     }
 }

@@ -163,7 +163,7 @@ internal sealed record SingleFault(string Id, string Description, string Keys)
         {
             Component = store,
             MakesCallersWait = hangs,
-            Whole = new($"{store}'s arbiter", mode),
+            Whole = new($"{store}'s arbiter", mode, IsArbiter: true),
         };
 
     private static string KeysOfArbiter(string store, bool hangs) =>

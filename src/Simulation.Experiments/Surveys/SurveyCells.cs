@@ -67,7 +67,7 @@ internal sealed class SurveyCells(SurveyPlan plan)
                         index,
                         [.. runs.Select(run => run.Workloads[index])],
                         baseline.Workloads[index],
-                        [.. runs.SelectMany(run => run.StoppedComponents)]
+                        runs
                     )
             ),
         ];
@@ -77,7 +77,7 @@ internal sealed class SurveyCells(SurveyPlan plan)
         int index,
         WorkloadEffect[] effects,
         WorkloadEffect healthy,
-        string[] stopped
+        IReadOnlyList<FaultMeasurement> runs
     )
     {
         WorkloadOptions workload = plan.Cell.Workloads[index];
@@ -114,7 +114,7 @@ internal sealed class SurveyCells(SurveyPlan plan)
         ];
         Certainty certainty =
             marked.Contains(AssumptionMark.Suspect) ? Certainty.Suspect
-            : pools.Length > 0 ? Certainty.LowerBound
+            : pools.Length > 0 || runs[0].HiddenFor is not null ? Certainty.LowerBound
             : Certainty.Measured;
         return new SurveyCell(workload.Name, effects, certainty)
         {
@@ -124,7 +124,8 @@ internal sealed class SurveyCells(SurveyPlan plan)
                 marked.Contains(AssumptionMark.UnknownLosses)
                 || marked[AssumptionMark.Ephemeral]
                     .Any(one =>
-                        stopped.Contains(Assumptions.ComponentOf(one, plan.Cell), StringComparer.Ordinal)
+                        runs.SelectMany(run => run.StoppedComponents)
+                            .Contains(Assumptions.ComponentOf(one, plan.Cell), StringComparer.Ordinal)
                     ),
             Assumptions = IdsOf([
                 .. marked[AssumptionMark.Suspect],
@@ -204,6 +205,7 @@ internal sealed class SurveyCells(SurveyPlan plan)
         SurveyCell.ErrorsDiffer(one, other)
         || SurveyCell.LatenciesDiffer(one, other)
         || one.LostWrites != other.LostWrites
+        || one.Outage?.State != other.Outage?.State
         || one.AreAllLossesKnown != other.AreAllLossesKnown
         || SurveyCell.RecoveriesDiffer(one.Recovery, other.Recovery)
         || one.Violated.Count != other.Violated.Count;

@@ -103,8 +103,8 @@ internal static class SurveyNotes
         [
             (
                 cell => cell.Certainty == Certainty.LowerBound,
-                "'>=' marks a lower bound. '>=0%' means that no request failed with the assumed worker pools, "
-                    + "but some may fail with the real ones."
+                "'>=' marks a lower bound. '>=0%' means that no request failed with the assumed worker pools or "
+                    + "while entries were cached, but that some may fail otherwise."
             ),
             (cell => cell.HasOpenRange, "'+' marks a range whose upper end may be higher."),
             (

@@ -117,7 +117,7 @@ internal sealed class SurveyRows(
             notes.Add(unreached);
         }
 
-        return WithSettled(Row(fault, RowStatus.Measured, cells), fault, runs[0]) with
+        return WithSettled(Row(fault, RowStatus.Measured, cells), fault, runs) with
         {
             Notes = [.. notes, .. SurveyNotes.LimitsOf(fault, runs[0]), .. SurveyNotes.CallErrorsOf(cells)],
             Metrics = [.. MetricsOf(fault, runs)],
@@ -126,6 +126,9 @@ internal sealed class SurveyRows(
             MetricDoubts = runs[0].MetricDoubts,
             IsHarmful = isHarmful,
             LostWork = [.. runs.Select(run => run.LostWork).OfType<LostWork>()],
+            HasUsualLostWork = runs.All(run =>
+                run.LostWork is { IsComplete: true } work && !work.Exceeds(baseline.LostWork)
+            ),
             FailedPerSecond =
                 pairs.Sum(pair => Shortfall(pair.Now, pair.Before)) / plan.Schedule.Window.TotalSeconds,
         };
@@ -162,15 +165,20 @@ internal sealed class SurveyRows(
             _ => run.Metrics,
         };
 
-    private SurveyRow WithSettled(SurveyRow row, SingleFault fault, FaultMeasurement run) =>
-        row with
+    private SurveyRow WithSettled(SurveyRow row, SingleFault fault, FaultMeasurement[] runs)
+    {
+        FaultMeasurement run = runs[0];
+        return row with
         {
             Command = commandOf(fault, run.OutageTimes == plan.Settings ? run.LossTimes! : run.OutageTimes!),
             OutageCommand = commandOf(fault, run.OutageTimes!),
             LossCommand = commandOf(fault, run.LossTimes!),
             CaughtUp = run.CaughtUp,
             Rpo = run.Rpo,
+            AlternativeRpos = [.. runs.Skip(1).Select(one => one.Rpo).OfType<SettledTime>()],
+            SilenceBeforeLoss = run.SilenceBeforeLoss,
         };
+    }
 
     private SurveyRow Row(SingleFault fault, RowStatus status, IReadOnlyList<SurveyCell> cells) =>
         new(fault.Id, fault.Description, commandOf(fault, plan.Settings), status, cells)

@@ -156,7 +156,12 @@ internal sealed class OverviewDocument(OverviewTable overview, bool isVerbose)
         ];
         return new(
             "Repeat a result",
-            [new Details($"{lines.Length} commands", lines) { IsOpen = lines.Length <= CommandsMax }]
+            [
+                new Details(Figures.Some(lines.Length, "command"), lines)
+                {
+                    IsOpen = lines.Length <= CommandsMax,
+                },
+            ]
         )
         {
             Id = "repeat",

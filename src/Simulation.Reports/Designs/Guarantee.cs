@@ -22,7 +22,7 @@ internal sealed record Guarantee(GuaranteeState State, int Breaches, bool? IsPro
     public const string Linearizable = "linearizable";
 
     /// <summary>Explains the star of a cell.</summary>
-    public const string StarNote = "* True in these runs, but not guaranteed under other faults or timing.";
+    public const string StarNote = "* Not guaranteed: other faults or other timing can break it.";
 
     /// <summary>The guarantees that distinguish the usual levels of a key-value store, with their labels.</summary>
     public static OrderedDictionary<string, string> Usual { get; } =

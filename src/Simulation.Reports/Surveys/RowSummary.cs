@@ -20,7 +20,7 @@ internal static class RowSummary
         && RealOf(row, RealBound.Rto) == RealValue.Same
         && CaughtUpOf(row).Text.Length == 0
         && !HasLosses(row)
-        && row.LostWorkText.Length == 0;
+        && LostWorkOf(row).Text.Length == 0;
 
     /// <summary>Returns whether a row loses writes, or may do so.</summary>
     public static bool HasLosses(SurveyRow row) =>
@@ -48,7 +48,7 @@ internal static class RowSummary
                     && RankOfOutage(cell).Time * 2 >= RankOfOutage(worst).Time
                 )
         );
-        return row.Outage is { HasEnded: true } outage
+        return row.Outage is { HasEnded: true } outage && RankOfOutage(worst).State != Settlement.Unknown
             ? Qualify(row, text, outage.Time, RealBound.Rto)
             : new(text, row.Outage is { IsLasting: true } ? Tone.Bad : Tone.Doubtful);
     }
@@ -79,6 +79,9 @@ internal static class RowSummary
             };
     }
 
+    public static Cell LostWorkOf(SurveyRow row) =>
+        row.HasUsualLostWork ? "" : new Cell(row.LostWorkText, Tone.Bad);
+
     public static Cell LatencyOf(SurveyRow row) =>
         row.Cells.MaxBy(cell => cell.Effects.Max(one => one.Sample.IsMinority ? null : one.P99))?.P99 ?? "";
 
@@ -98,16 +101,46 @@ internal static class RowSummary
         ]);
         return row switch
         {
-            { Scale: not FaultScale.CutOff, Rpo.Time.Nanoseconds: > 0 } => new(row.Rpo.LossText, Tone.Bad),
+            { Scale: not FaultScale.CutOff } when WorstRpoOf(row) is { Time.Nanoseconds: > 0 } worst =>
+                PeriodOf(row, worst),
             _ when count.Length > 0 => new(count, count == Unknown ? Tone.Doubtful : Tone.Bad),
             _ when StoresData(row) => Qualify(row, "none", SimDuration.Zero, RealBound.Rpo),
             _ => "",
         };
     }
 
-    /// <summary>Returns a key that orders rows by their outage. One that is not known ranks above all that ended.</summary>
+    /// <summary>Returns a key that orders rows by their losses. Unknown ones rank above all measured ones.</summary>
+    public static (Settlement State, SimDuration Time, bool HasAny) RankOfLosses(SurveyRow row)
+    {
+        SettledTime worst = WorstRpoOf(row) ?? SettledTime.Zero;
+        bool isUnknown = worst.HasEnded && LossesOf(row).Tone == Tone.Doubtful;
+        return (isUnknown ? Settlement.Unknown : worst.State, worst.Time, HasLosses(row));
+    }
+
+    /// <summary>Returns a key that orders rows by their outage. An unknown one ranks above all that ended.</summary>
     public static (Settlement State, SimDuration Time) RankOfOutage(SurveyRow row) =>
         row.Cells.Where(cell => !cell.IsOfJob).Select(RankOfOutage).DefaultIfEmpty().Max();
+
+    private static SettledTime? WorstRpoOf(SurveyRow row) =>
+        SettledTime.Worst([row.Rpo, .. row.AlternativeRpos]);
+
+    /// <summary>Formats an RPO. If an assumption decides it, that is the worst one, with the assumption's id.</summary>
+    private static Cell PeriodOf(SurveyRow row, SettledTime worst)
+    {
+        if (
+            row
+                .AlternativeRpos.Append(row.Rpo)
+                .Any(one => one?.State != worst.State || one.Time * 2 < worst.Time)
+        )
+        {
+            string? ids = row.Cells.Select(cell => cell.AssumptionIds).MaxBy(text => text.Length);
+            return new($"up to {worst.LossText} {ids}".TrimEnd(), Tone.Doubtful);
+        }
+
+        return worst.HasEnded && RealOf(row, RealBound.Rpo) != RealValue.Same
+            ? Qualify(row, SettledTime.Format(worst.Time), worst.Time, RealBound.Rpo)
+            : new(worst.LossText, Tone.Bad);
+    }
 
     private static bool StoresData(SurveyRow row) =>
         row.Cells.Any(cell =>

@@ -53,7 +53,7 @@ internal sealed record SettledTime(SimDuration Time, Settlement State = Settleme
 
     /// <summary>The period as a loss of writes, such as <c>last 15 min</c>.</summary>
     public string LossText =>
-        State == Settlement.Permanent ? "all"
+        State == Settlement.Permanent ? "all data"
         : HasEnded && Time > SimDuration.Zero ? $"last {Format(Time)}"
         : OutageText;
 

@@ -34,7 +34,7 @@ internal sealed record SurveyMetricValues(Measure Measure, IReadOnlyList<MetricV
             double?[] values = [.. Runs.Select(run => run.Value ?? LowerBoundOf(run))];
             if (values.Contains(null))
             {
-                return "unknown";
+                return Runs.All(run => run.AtLeast is double.PositiveInfinity) ? "no end" : "unknown";
             }
 
             string least = Measure.Show(values.Min()!.Value);

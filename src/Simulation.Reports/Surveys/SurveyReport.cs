@@ -151,7 +151,7 @@ internal enum FaultScale
 
 /// <summary>The failure of all replicas.</summary>
 /// <param name="Mode"><c>down</c>, <c>hung</c> or <c>slow</c>.</param>
-internal sealed record WholeFailure(string Subject, string Mode);
+internal sealed record WholeFailure(string Subject, string Mode, bool IsArbiter = false);
 
 /// <summary>The node, zone, region or cloud that fails.</summary>
 /// <param name="IsLost">Whether its servers never return.</param>
@@ -200,6 +200,15 @@ internal sealed record SurveyRow(
 
     /// <summary>The longest period whose writes were lost, or null if it is not known.</summary>
     public SettledTime? Rpo { get; init; }
+
+    /// <summary>Whether the lost work is known, and no more than without a fault.</summary>
+    public bool HasUsualLostWork { get; init; }
+
+    /// <summary>The RPO with each set of alternatives.</summary>
+    public IReadOnlyList<SettledTime> AlternativeRpos { get; init; } = [];
+
+    /// <summary>The time without a write before the lost ones, or null if the fault can lose none.</summary>
+    public SimDuration? SilenceBeforeLoss { get; init; }
 
     /// <summary>Whether one replica or place stops requests or background work, or has the only copy of data.</summary>
     public bool IsSinglePoint =>

@@ -45,7 +45,7 @@ internal static class SurveyScreen
         (string, Func<SurveyRow, Cell>) caughtUp = ("caught up", RowSummary.CaughtUpOf);
         (string, Func<SurveyRow, Cell>) failed = ("failed", RowSummary.ErrorsOf);
         (string, Func<SurveyRow, Cell>) losses = ("lost writes", RowSummary.LossesOf);
-        (string, Func<SurveyRow, Cell>) work = ("lost work", row => new Cell(row.LostWorkText, Tone.Bad));
+        (string, Func<SurveyRow, Cell>) work = ("lost work", RowSummary.LostWorkOf);
         bool isSettled = !variant.Rows.Any(row =>
             row.Scale == FaultScale.Part && FindingOf(row) is Finding.Unsettled or Finding.NoResult
         );
@@ -75,13 +75,25 @@ internal static class SurveyScreen
                 losses,
                 work
             ),
-            Table("Ends without a repair", rows[Finding.EndsByItself], outage, caughtUp, losses, work),
+            Table("Recovers without a repair", rows[Finding.EndsByItself], outage, caughtUp, losses, work),
             Sentence(
-                quiet == 0 ? null : $"No outage and no loss: {Figures.Some(quiet, "failure")}.",
+                quiet == 0 ? null : $"There is no outage and no loss in {Figures.Some(quiet, "fault")}.",
                 Tone.Plain
             ),
             Table("While a place is cut off", rows[Finding.CutOff], failed, losses, work),
             WholeTable([.. rows[Finding.Whole]]),
+            Sentence(
+                rows[Finding.Whole].Any(row => row.Whole!.IsArbiter)
+                    ? "An arbiter chooses a store's primary, as etcd does for Patroni."
+                    : null,
+                Tone.Quiet
+            ),
+            Sentence(
+                rows[Finding.Baseline].FirstOrDefault()?.LostWorkText is [_, ..] usual
+                    ? $"Even without a fault, the lost work is {usual}. A row shows it only if it is higher."
+                    : null,
+                Tone.Doubtful
+            ),
             Table("No result", rows[Finding.NoResult], ("", RowSummary.ErrorsOf)),
         ];
     }
@@ -164,7 +176,7 @@ internal static class SurveyScreen
             ColumnOf("lost writes\nif down", "down", row =>
                 RowSummary.HasLosses(row) ? RowSummary.LossesOf(row) : ""
             ),
-            ColumnOf("lost work\nif down", "down", row => new Cell(row.LostWorkText, Tone.Bad)),
+            ColumnOf("lost work\nif down", "down", RowSummary.LostWorkOf),
         ]);
     }
 

@@ -183,7 +183,7 @@ public sealed class CompareTableTests
     }
 
     [SlowTheory]
-    [InlineData("one-balancer", "single-points", "lb1")]
+    [InlineData("one-balancer", "single-points", "node lb1")]
     [InlineData("one-balancer", "outage.zone", "until repair")]
     [InlineData("ship-15m", "rpo.region", "last 15 min")]
     [InlineData("restore-30m", "outage.region", "30 min")]
@@ -229,7 +229,7 @@ public sealed class CompareTableTests
 
         Assert.Equal(0, exit);
         Assert.Matches("sustains about +no limit set", output);
-        Assert.DoesNotMatch("served during|throughput +[0-9]|Totals", output);
+        Assert.DoesNotMatch("served during fault|throughput +[0-9]|Totals", output);
         Assert.Matches("(?s)Add 'faults'.*'availability'.*'topology.cost'.*'designs'", output);
     }
 

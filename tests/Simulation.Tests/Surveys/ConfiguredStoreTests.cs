@@ -260,6 +260,7 @@ public sealed class ConfiguredStoreTests : IDisposable
             rule,
             "--fault-for",
             "100s",
+            "--all",
             "--no-report"
         );
 

@@ -36,6 +36,7 @@ public sealed class EphemeralMarkTests
             "-",
             $"--fault={fault}",
             "--fail-on=lost_writes > 0",
+            "--all",
             "--no-report"
         );
 

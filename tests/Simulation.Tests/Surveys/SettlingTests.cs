@@ -25,6 +25,36 @@ public sealed class SettlingTests
         Assert.InRange(SecondsOf(row, "outage_ns"), least, most);
     }
 
+    [Theory]
+    [InlineData("1")]
+    [InlineData("2")]
+    [InlineData("3")]
+    public void Rare_writes_do_not_pass_a_limit_below_the_shipping_period(string seed) =>
+        Assert.InRange(
+            Screen(
+                "ship-10s",
+                "--fault=region:east:lost",
+                "--fail-on=rpo > 2s",
+                "--set=workload.users.rate=0.05/s",
+                "--seed",
+                seed
+            ).Exit,
+            1,
+            2
+        );
+
+    [Fact]
+    public void A_cache_that_outlasts_the_watch_leaves_the_errors_unknown() =>
+        Assert.Equal(
+            2,
+            Screen(
+                "cache-hides",
+                "--fault=node:d1:lost",
+                "--fail-on=errors > 5%",
+                "--set=components.cache.ttl=2h"
+            ).Exit
+        );
+
     [Fact]
     public void The_command_of_a_long_outage_repeats_it()
     {
@@ -37,6 +67,7 @@ public sealed class SettlingTests
     }
 
     [SlowTheory]
+    [InlineData("cache-and-web", "zone:a:lost", "(until repair|over)")]
     [InlineData("cache-hides", "node:d1:lost", "until repair")]
     [InlineData("colder-pool", "node:p1:lost", "over 10 min")]
     [InlineData("one-server", "node:a1:lost", "until repair")]
@@ -50,6 +81,9 @@ public sealed class SettlingTests
     [InlineData("ship-7s", "region:east:lost", 5.5, 7)]
     [InlineData("ship-10s", "region:east:lost", 8.5, 10)]
     [InlineData("ship-15m", "region:east:lost", 890, 900)]
+    [InlineData("ship-after-warmup", "region:east:lost", 43, 45)]
+    [InlineData("ship-and-others", "region:east:lost", 5.5, 7)]
+    [InlineData("ship-hung", "db:primary-hung", 19, 20)]
     [InlineData("write-behind-5m", "node:c2:lost", 285, 300)]
     public void The_rpo_is_that_of_a_fault_just_before_a_flush(
         string name,
@@ -61,10 +95,11 @@ public sealed class SettlingTests
     [Theory]
     [InlineData("ship-10s", "rpo > 2s", 1)]
     [InlineData("ship-10s", "rpo > 11s", 0)]
+    [InlineData("only-copy", "lost_writes > 1000", 2)]
     [InlineData("restore-30m", "rto > 20m", 1)]
     [InlineData("restore-30m", "rto > 40m", 0)]
     [InlineData("restore-30m", "recovery > 40m", 0)]
-    public void A_rule_judges_the_settled_value(string name, string rule, int exit) =>
+    public void A_rule_applies_to_the_settled_value(string name, string rule, int exit) =>
         Assert.Equal(exit, Screen(name, "--fault", "region:east:lost", "--fail-on", rule).Exit);
 
     // At 1,000/s, the longest run ends after 300 s, which is before the restore does.
