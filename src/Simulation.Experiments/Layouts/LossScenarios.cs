@@ -160,12 +160,12 @@ internal sealed class LossScenarios(
             .Without("reached", "stop", Assumptions.Key);
         var outage = (YamlMap)written.Find($"faults.{LossId}")!;
         var loss = (YamlMap)ScenarioDocument.ParseValue($"{{{place.Loss}}}");
-        IEnumerable<YamlEntry> times = outage.Entries.Where(one => TimeKeys.Contains(one.Key.Text));
+        IEnumerable<YamlEntry> timing = outage.Entries.Where(one => TimeKeys.Contains(one.Key.Text));
         ScenarioDocument moved = written.With(
             $"faults.{LossId}",
             outage with
             {
-                Entries = [.. times, .. loss.Entries],
+                Entries = [.. timing, .. loss.Entries],
             }
         );
 

@@ -145,6 +145,7 @@ internal sealed class WrittenSection(IReadOnlyList<ScenarioCell> cells)
             };
     }
 
+    /// <summary>One row.</summary>
     /// <param name="Key">The metric as <c>--metric</c> takes it.</param>
     private sealed record Metric(string Key, string Label, MetricRequest Request, RealBound Bound)
     {

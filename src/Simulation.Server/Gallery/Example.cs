@@ -59,7 +59,7 @@ internal sealed record Example(
             Description =
                 "Four protocols run on five replicas in two regions, through the same clock skew, partition and crash. "
                 + "The observed consistency is the strongest model that this seed's history satisfies. "
-                + "It is no guarantee: the eventual store satisfies 'session' here only by luck.",
+                + "It is no guarantee, because another seed can give a weaker one.",
         },
         new(
             "Throughput",
