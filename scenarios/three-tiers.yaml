@@ -13,28 +13,25 @@ duration: 80s
 warmup: 3s
 
 topology:
-  regions:
-    eu:
-      zones: [a, b, c]
-      nodes: [db1, db2, db3, web1, web2, web3, app1, app2, app3, app4, app5, app6, app7, app8, app9]
+  regions: {eu: {zones: [a, b, c]}}
   cost: {node-hour: $0.20/h}
 
 components:
   web:
     kind: service
-    runs-on: [web1, web2, web3]
+    servers: 3
     workers: 100
     calls: [app]
     call-timeout: 2s
     balance: {check: {every: 2s, unhealthy-after: 2}}
   app:
     kind: service
-    runs-on: [app1, app2, app3, app4, app5, app6, app7, app8, app9]
+    servers: 9
     workers: 1
     service-time: 100ms
     queue: {limit: 10}
     calls: [db]
-  db: {product: patroni, synchronous_mode: true, runs-on: [db1, db2, db3]}
+  db: {product: patroni, synchronous_mode: true, servers: 3}
 
 workload:
   - {name: users, target: web, clients: {eu: 6}, rate: 32/s, keys: {count: 100000}, timeout: 3s}

@@ -1,8 +1,8 @@
 namespace Simulation.Components;
 
-/// <summary>The options of a component that only directs its clients to the replicas of another.</summary>
+/// <summary>The options of a component that only directs its clients to the replicas of others.</summary>
 internal interface ITrafficRouterOptions
 {
-    /// <summary>The name of the component that receives the requests.</summary>
-    string Target { get; }
+    /// <summary>The names of the components that receive the requests.</summary>
+    IReadOnlyList<string> Target { get; }
 }

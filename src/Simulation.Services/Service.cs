@@ -62,6 +62,7 @@ internal class ServiceDefinition : ModelDefinition<ServiceOptions>
         [
             Service.CircuitClosed,
             Service.CircuitOpened,
+            ColdServers.StartedEvent,
             Service.OutOfMemory,
             Service.ReplicaEjected,
             Service.Replaced,
@@ -230,12 +231,13 @@ internal class ServiceDefinition : ModelDefinition<ServiceOptions>
     public override Component Deploy(ComponentDeployment deployment, ServiceOptions options)
     {
         World world = deployment.World;
-        Node[] nodes = world.Topology.ServersIn(options.RunsOn);
+        bool IsCold(Node node) => options.Cold?.RunsOn.Any(node.IsIn) == true;
+        Node[] nodes = [.. world.Topology.ServersIn(options.RunsOn).OrderBy(IsCold)];
         var called = new CalledComponents(deployment, options);
         var replicas = new List<ProcessRef>();
-        int first = options.Replicas ?? options.Autoscale?.Min ?? nodes.Length;
-        int count = options.Autoscale?.Max ?? first;
+        int first = options.Replicas ?? options.Autoscale?.Min ?? nodes.Count(node => !IsCold(node));
         Node[] replicaNodes = PlaceReplicas(deployment, options, nodes, first);
+        int count = replicaNodes.Length;
         ReplicaSet? set = null;
         for (int index = 0; index < count; index++)
         {
@@ -250,11 +252,11 @@ internal class ServiceDefinition : ModelDefinition<ServiceOptions>
             );
         }
 
-        if (options.Autoscale is { } scale)
+        if (options.Autoscale is not null || options.Cold is not null)
         {
             // The replicas read this variable when they start, after all are deployed.
             set = new ReplicaSet(world, replicas, first);
-            DeployScaler(deployment, scale, set);
+            DeployScaler(deployment, options, set);
         }
 
         string most = count == first ? "" : $" to {count}";
@@ -269,7 +271,12 @@ internal class ServiceDefinition : ModelDefinition<ServiceOptions>
             RouteOf = client =>
                 set is null
                     ? Route.ToAny
-                    : new WatchingRoute(world, set.Endpoints, client, options.Autoscale!.HeardWithin),
+                    : new WatchingRoute(
+                        world,
+                        set.Endpoints,
+                        client,
+                        options.Autoscale?.HeardWithin ?? default
+                    ),
             ShouldBeRunning = replica => set?.IsDesired(replicas.IndexOf(replica)) != false,
         };
     }
@@ -283,12 +290,14 @@ internal class ServiceDefinition : ModelDefinition<ServiceOptions>
     )
     {
         int count = options.Autoscale?.Max ?? first;
-        Node[] replicaNodes = ReplicaPlacement.ChooseInstances(
-            nodes,
-            count,
-            options.Placement,
-            isElastic: options.Autoscale is not null
-        );
+        Node[] replicaNodes = options.Cold is not null
+            ? nodes
+            : ReplicaPlacement.ChooseInstances(
+                nodes,
+                count,
+                options.Placement,
+                isElastic: options.Autoscale is not null
+            );
         PlacedReplicas.Record(
             deployment.World,
             deployment.Name,
@@ -299,12 +308,16 @@ internal class ServiceDefinition : ModelDefinition<ServiceOptions>
     }
 
     /// <summary>
-    /// Deploys the autoscaler on a separate node, because it belongs to the cloud provider.
+    /// Deploys what starts replicas on a separate node, because it belongs to the cloud provider.
     /// </summary>
-    private static void DeployScaler(ComponentDeployment deployment, AutoscaleOptions options, ReplicaSet set)
+    private static void DeployScaler(ComponentDeployment deployment, ServiceOptions options, ReplicaSet set)
     {
         string name = deployment.Name + ".autoscaler";
         Node node = deployment.World.Topology.AddNode(name, new Place("", name, ""), isClient: true);
-        deployment.World.Deploy(node, name, () => new Autoscaler(deployment.Name, options, set));
+        deployment.World.Deploy(node, name, () =>
+            options.Cold is { } cold
+                ? new ColdServers(cold, set)
+                : new Autoscaler(deployment.Name, options.Autoscale!, set)
+        );
     }
 }

@@ -15,11 +15,16 @@ internal static class ServiceFacts
     {
         yield return SetupFact.Instances("replica", "replicas") with
         {
-            SetBy = ["autoscale.min"],
+            SetBy = ["autoscale.min", "cold"],
         };
         if (options.Autoscale is { } scale)
         {
             yield return SetupFact.Number(FactTopic.Size, "autoscale.max", scale.Max, "autoscaled up to ");
+        }
+
+        if (options.Cold is { } cold)
+        {
+            yield return SetupFact.Count(FactTopic.Size, "cold", cold.RunsOn.Count, "cold server");
         }
 
         foreach (SetupFact fact in OfReplica(options))

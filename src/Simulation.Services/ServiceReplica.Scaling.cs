@@ -13,7 +13,9 @@ internal sealed partial class ServiceReplica : IServiceProcess
 
     /// <summary>Whether the replica rejects new requests while finishing its in-flight ones.</summary>
     public bool IsDraining =>
-        Address.Node.IsDraining || !_isDesired || (set is not null && _startupTimer.IsSet);
+        Address.Node.IsDraining
+        || !(options.Cold is null ? _isDesired : set!.IsDesired(number))
+        || (set is not null && _startupTimer.IsSet);
 
     /// <summary>Whether the replica is not yet ready to serve.</summary>
     public bool IsStarting => _startupTimer.IsSet || _model?.IsReady == false;

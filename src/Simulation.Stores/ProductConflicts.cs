@@ -37,7 +37,7 @@ internal static class ProductConflicts
 
         if (
             replication is { Lag: not null, UsesLogShipping: false }
-            && !(shipsLog && options.PrimaryBackup.Mode == ReplicationMode.Async)
+            && !(shipsLog && options.PrimaryBackup is { Mode: ReplicationMode.Async } or { Remote: not null })
         )
         {
             yield return (

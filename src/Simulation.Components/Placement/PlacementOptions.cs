@@ -38,7 +38,7 @@ public sealed record PlacementOptions : IValidatedOptions
     )]
     public FailureDomain? Across { get; init; }
 
-    /// <summary>Whether spread groups also avoid each other's nodes, because their CPUs are limited.</summary>
+    /// <summary>Whether spread groups also avoid each other's nodes, as shards do if they can.</summary>
     internal bool SeparatesGroups
     {
         get => field && Rule == PlacementRule.Spread;

@@ -71,6 +71,12 @@ internal sealed record ProductModel(string Name, string Title, string Summary)
     /// <summary>The keys that the snippet shows after <c>product</c>, as entries of a YAML flow map, or null.</summary>
     public string? Example { get; init; }
 
+    /// <summary>The number of servers that the provider keeps in one region, or null if they may be anywhere.</summary>
+    public int? RegionalSize { get; init; }
+
+    /// <summary>Whether the vendor counts a primary among the replicas.</summary>
+    public bool HasReplicaSets { get; init; }
+
     /// <summary>The vendor's settings that are modelled.</summary>
     public IReadOnlyList<ModelSetting> Settings { get; init; } = [];
 

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
 
@@ -20,6 +21,7 @@ internal sealed record StationOptions
 }
 
 /// <summary>The request queue options under <c>queue:</c>.</summary>
+[DefaultProperty(nameof(Limit))]
 internal sealed record QueueOptions
 {
     [Option(

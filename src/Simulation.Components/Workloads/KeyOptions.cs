@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using Simulation.Kernel.Options;
 
 namespace Simulation.Components.Workloads;
 
 /// <summary>The key space of a workload.</summary>
+[DefaultProperty(nameof(Count))]
 public sealed record KeyOptions : IValidatedOptions
 {
     [Option("The number of keys.", Min = "1", Max = "1000000000")]

@@ -14,7 +14,8 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
 
     [Option(
         "The workload's name, which must be unique in the scenario. Expectations refer to its history by this "
-            + "name."
+            + "name.",
+        Default = "load, load-2 and so on"
     )]
     public required string Name { get; init; }
 
@@ -33,7 +34,10 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
     )]
     public string? Run { get; init; }
 
-    [Option("The component that the clients call. A workload that runs a function once may omit it.")]
+    [Option(
+        "The component that the clients call. A workload that runs a function once may omit it.",
+        Default = "the only component"
+    )]
     public required string Target { get; init; }
 
     [Option(

@@ -69,7 +69,11 @@ internal sealed class ShardPlacement(IReadOnlyList<Node> nodes, KvStoreOptions s
             return [.. dedicated.Place(_dataNodes, shards).Select(store.PrimaryBackup.DataNodes)];
         }
 
-        var placement = new ReplicaPlacement(_dataNodes, store.Placement);
+        bool hasRoom = shards > 1 && (long)shards * factor <= _dataNodes.Length;
+        var placement = new ReplicaPlacement(
+            _dataNodes,
+            hasRoom ? store.Placement with { SeparatesGroups = true } : store.Placement
+        );
         IReadOnlyList<IReadOnlyList<int>> added =
             store.Raft.Layout is { } layout
                 ?

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Randomness;
 using Simulation.Stores.PrimaryBackup;
@@ -5,11 +6,13 @@ using Simulation.Stores.PrimaryBackup;
 namespace Simulation.DataTier.Transactions;
 
 /// <summary>The options of <c>promote:</c>.</summary>
+[DefaultProperty(nameof(Policy))]
 internal sealed record PromoteOptions : IValidatedOptions
 {
     [Option(
         "Who promotes a standby. With auto, it happens as soon as a majority loses contact with the "
-            + "primary. With manual, an operator does it after the 'decision' time, and needs no majority."
+            + "primary. With manual, an operator does it after the 'decision' time, and needs no majority.",
+        Default = "auto, or manual with 'decision'"
     )]
     [Decision(IsOnlyIfSet = true)]
     public PromotionPolicy Policy { get; init; } = PromotionPolicy.Auto;
@@ -25,7 +28,7 @@ internal sealed record PromoteOptions : IValidatedOptions
 
     [Option(
         "The time an operator takes to decide on promotion after the primary stops responding. "
-            + "Requires 'policy: manual'. If off, only the promote fault promotes a standby."
+            + "It implies 'policy: manual'. If off, only the promote fault promotes a standby."
     )]
     public Distribution? Decision { get; init; }
 

@@ -108,7 +108,9 @@ internal sealed class LayoutDescriber(Survivor survivor, TrialPlan plan, LayoutR
         bool hasPrice =
             _healthy.Cost is not null && !ManagedProducts.Of(_cell).Any(one => tier.Includes(one.Component));
         Money cost = new(
-            nodes.Sum(node => CostMeasurer.OfNode(_cell.Options.Topology, RegionOf(node.Place.Region)).Micros)
+            nodes.Sum(node =>
+                CostMeasurer.OfNode(_cell.Options.Topology, RegionOf(node.Place.Region), node.Name).Micros
+            )
         );
         return new(tier.Name, [.. tier.Components.Select(one => one.Name)], [.. zones])
         {

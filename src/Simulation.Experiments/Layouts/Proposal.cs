@@ -124,6 +124,11 @@ internal sealed class Proposal(
             .. InstanceCounts(),
             .. setting is null ? Array.Empty<Edit>() : [setting],
         ];
+        if (OwnServers.AreIn(cell.Stages!.Translated))
+        {
+            return new([.. sizes.SelectMany(size => ServerEdits.Of(cell, size)), .. further]);
+        }
+
         if (sizes is not [{ Tier.IsWhole: true } whole])
         {
             return new([.. new TierDraft(cell, sizes).Edits, .. further]);

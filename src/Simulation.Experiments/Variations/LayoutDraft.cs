@@ -30,7 +30,7 @@ internal sealed class LayoutDraft
     /// <summary>Starts with the layout as written.</summary>
     public LayoutDraft(ScenarioCell cell)
     {
-        (_cell, _written) = (cell, new(cell.Stages!.Translated));
+        (_cell, _written) = (cell, new(cell.Stages!.Placed));
         _regions = new(cell.Options.Topology.Regions, StringComparer.Ordinal);
         _namesByRegion = _regions.ToDictionary(
             one => one.Key,
@@ -63,7 +63,7 @@ internal sealed class LayoutDraft
     public static string RunsOnPath(string component) => $"components.{component}.runs-on";
 
     public NodeSite[] NodesIn(string region) =>
-        [.. _namesByRegion[region].Select((name, index) => new NodeSite(name, PlaceAt(region, index)))];
+        [.. _namesByRegion[region].Select((name, index) => new NodeSite(name, PlaceAt(region, index, name)))];
 
     /// <summary>Returns the entries of a component's <c>runs-on</c>.</summary>
     public IReadOnlyList<string> PlacesOf(string component) => _runsOn[component];
@@ -165,8 +165,8 @@ internal sealed class LayoutDraft
         }
     }
 
-    private Place PlaceAt(string region, int index) =>
-        TopologyBuilder.PlaceOf(region, _regions[region], index);
+    private Place PlaceAt(string region, int index, string node = "") =>
+        TopologyBuilder.PlaceOf(region, _regions[region], index, node);
 
     /// <summary>Returns whether a region's nodes have the names that a count would give them.</summary>
     private bool IsCounted(string region) =>

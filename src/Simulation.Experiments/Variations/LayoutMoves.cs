@@ -45,7 +45,13 @@ internal sealed class LayoutMoves
             return [];
         }
 
+        // The counts in 'servers' are settings.
         LayoutMoves moves = new(cell);
+        if (OwnServers.AreIn(cell.Stages.Translated))
+        {
+            return [.. moves.OtherHomes(), .. moves.OtherWrittenPlaces()];
+        }
+
         return
         [
             .. moves

@@ -41,21 +41,26 @@ public enum ClientFate
 public abstract record NodeTarget : IValidatedOptions
 {
     [Option("Selects nodes by name.", Names = NameKind.Node)]
+    [AlsoWritten("node")]
     public IReadOnlyList<string> Nodes { get; init; } = [];
 
     [Option("The regions whose nodes are selected.", Names = NameKind.Region)]
+    [AlsoWritten("region")]
     public IReadOnlyList<string> Regions { get; init; } = [];
 
     [Option("The zones whose nodes are selected.", Names = NameKind.Zone)]
+    [AlsoWritten("zone")]
     public IReadOnlyList<string> Zones { get; init; } = [];
 
     [Option("The clouds whose nodes are selected.", Names = NameKind.Cloud)]
+    [AlsoWritten("cloud")]
     public IReadOnlyList<string> Clouds { get; init; } = [];
 
     [Option(
         "Selects the nodes that hold a replica of these shards, such as db.3. With 'roles', only the "
             + "nodes that have one of those roles in the shard."
     )]
+    [AlsoWritten("shard")]
     public IReadOnlyList<string> Shards { get; init; } = [];
 
     [Option(
@@ -72,6 +77,7 @@ public abstract record NodeTarget : IValidatedOptions
             + "is not optional.",
         Names = NameKind.Role
     )]
+    [AlsoWritten("role")]
     public IReadOnlyList<string> Roles { get; init; } = [];
 
     [Option(

@@ -126,8 +126,18 @@ internal static class QuantityText
 
     private static bool ReadHourlyPrice(string text, out HourlyPrice value, out string problem)
     {
-        bool isRead = TryReadPrice(text, "/h", out Money price, out problem);
-        value = new HourlyPrice(price);
+        const int HoursPerMonth = 730;
+        bool isMonthly = text.EndsWith("/month", StringComparison.Ordinal);
+        bool isBare = text is ['$', .., >= '0' and <= '9'];
+        bool isRead = TryReadPrice(
+            isBare ? text + "/h" : text,
+            isMonthly ? "/month" : "/h",
+            out Money price,
+            out problem
+        );
+        value = new HourlyPrice(
+            isMonthly ? new((price.Micros + (HoursPerMonth / 2)) / HoursPerMonth) : price
+        );
         return isRead;
     }
 

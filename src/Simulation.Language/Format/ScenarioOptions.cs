@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using Simulation.Components.Calls;
 using Simulation.Kernel.Options;
@@ -23,7 +24,7 @@ public sealed record ScenarioOptions : IValidatedOptions
         .. Enumerable.Range(0, 10).SelectMany(number => new[] { $"com{number}", $"lpt{number}" }),
     ];
 
-    [Option("The version of the scenario format: v1.")]
+    [Option("The version of the scenario format.", Default = "v1")]
     public required string Scenario { get; init; }
 
     [Option(
@@ -198,9 +199,10 @@ public sealed record ScenarioOptions : IValidatedOptions
 }
 
 /// <summary>An entry of <c>check:</c>.</summary>
+[DefaultProperty(nameof(Models))]
 public sealed record CheckOptions
 {
-    [Option("The workload whose history is checked.")]
+    [Option("The workload whose history is checked.", Default = "the only workload")]
     public required string History { get; init; }
 
     [Option("The consistency models to check. Use 'all' for every model that applies to the history.")]
@@ -235,6 +237,7 @@ public sealed record CheckOptions
 }
 
 /// <summary>An entry of <c>stop:</c>.</summary>
+[DefaultProperty(nameof(When))]
 public sealed record StopOptions
 {
     [Option(
@@ -245,6 +248,7 @@ public sealed record StopOptions
 }
 
 /// <summary>An entry of <c>expect:</c>.</summary>
+[DefaultProperty(nameof(That))]
 public sealed record ExpectOptions
 {
     [Option(

@@ -64,6 +64,18 @@ public sealed record TopologyOptions : IValidatedOptions
             yield return ("regions", "no region has a node: set 'nodes' to at least 1 in one of them");
         }
 
+        foreach ((string name, RegionOptions region) in Regions.Where(one => one.Value.ByNode.Count > 0))
+        {
+            foreach (
+                string node in region
+                    .ByNode.Select(one => one.Key)
+                    .Except(region.NodeNames(name), StringComparer.Ordinal)
+            )
+            {
+                yield return ($"regions/{name}/by-node", $"'{node}' is not a node of '{name}'");
+            }
+        }
+
         if (occupied is [var first, ..] && Regions.Any(one => one.Key == Home) && !occupied.Contains(Home))
         {
             yield return ("home", $"region '{Home}' has no nodes: add some, or choose one such as '{first}'");
@@ -80,6 +92,8 @@ public sealed record TopologyOptions : IValidatedOptions
 public sealed record RegionOptions : IValidatedOptions
 {
     private const int NodeCountMax = 100_000;
+
+    private readonly Dictionary<string, NodeSettings>? _settingsByNode;
 
     [Option("The name of the cloud provider that hosts the region.")]
     public string Cloud { get; init; } = "";
@@ -113,6 +127,20 @@ public sealed record RegionOptions : IValidatedOptions
     )]
     public TransferPrice? Egress { get; init; }
 
+    [Option("The settings of single nodes, by name. A component's 'servers' fills them in.")]
+    public IReadOnlyList<KeyValuePair<string, NodeSettings>> ByNode
+    {
+        get;
+        init => (field, _settingsByNode) = (value, value.ToDictionary(StringComparer.Ordinal));
+    } = [];
+
+    /// <summary>Returns the cores and the price of a node, and its zone if it does not take its turn.</summary>
+    internal NodeSettings SettingsOf(string node)
+    {
+        NodeSettings own = _settingsByNode?.GetValueOrDefault(node) ?? new();
+        return own with { Cores = own.Cores ?? Cores, NodeHour = own.NodeHour ?? NodeHour };
+    }
+
     /// <summary>Returns the node names. They are generated if the region gives a count or only zones.</summary>
     /// <param name="region">The region's name.</param>
     public IReadOnlyList<string> NodeNames(string region) =>
@@ -132,6 +160,16 @@ public sealed record RegionOptions : IValidatedOptions
         if (Count is < 0 or > NodeCountMax)
         {
             yield return ("nodes", $"a region must have between 0 and {NodeCountMax} nodes");
+        }
+
+        foreach (
+            string zone in ByNode
+                .Select(one => one.Value.Zone)
+                .OfType<string>()
+                .Except(Zones, StringComparer.Ordinal)
+        )
+        {
+            yield return ("by-node", $"'{zone}' is not a zone of this region");
         }
 
         if (Nodes.Contains("", StringComparer.Ordinal))

@@ -86,6 +86,12 @@ internal sealed class DesignOverlay(KindCatalog kinds, ProblemList problems)
             (YamlList old, YamlMap map) when AreNamed(old) => MergeByKey(old, map, path),
             (YamlList old, YamlList { Items.Count: > 0 } list)
                 when path.Length == 1 || (AreNamed(old) && AreNamed(list)) => MergeLists(old, list, path),
+            (YamlMap old, YamlScalar)
+                when path.Length == 3 && ShortForms.SectionOf(path[^1], overlay) is { } map => MergeMaps(
+                old,
+                map,
+                path
+            ),
             _ => overlay,
         };
 

@@ -44,6 +44,40 @@ internal static class WrittenComponents
         return component.WithDefaults((YamlMap)value);
     }
 
+    /// <summary>Returns the map with the value of a key changed, if it has that key.</summary>
+    public static YamlMap Change(this YamlMap map, string key, Func<YamlNode, YamlNode> change) =>
+        map.EntryOf(key) is { } entry
+            ? map with
+            {
+                Entries =
+                [
+                    .. map.Entries.Select(one =>
+                        ReferenceEquals(one, entry) ? one with { Value = change(one.Value) } : one
+                    ),
+                ],
+            }
+            : map;
+
+    /// <summary>Returns the map with each map in a block changed, whether the block lists or names them.</summary>
+    public static YamlMap ChangeEach(this YamlMap map, string block, Func<YamlMap, YamlMap> change)
+    {
+        YamlNode Changed(YamlNode node) => node is YamlMap item ? change(item) : node;
+
+        return map.Change(block, value => value switch
+            {
+                YamlList list => list with { Items = [.. list.Items.Select(Changed)] },
+                YamlMap named => named with
+                {
+                    Entries = [.. named.Entries.Select(one => one with { Value = Changed(one.Value) })],
+                },
+                _ => value,
+            });
+    }
+
+    /// <summary>Returns whether a value consists of digits.</summary>
+    public static bool IsCount(this YamlNode? node) =>
+        node is YamlScalar { Text.Length: > 0 } value && value.Text.All(char.IsAsciiDigit);
+
     /// <summary>Returns the value at a path of keys such as <c>replication.factor</c>, or null.</summary>
     public static YamlNode? At(this YamlMap component, string path) =>
         path.Split('.').Aggregate((YamlNode?)component, (node, key) => (node as YamlMap)?[key]);

@@ -22,5 +22,9 @@ internal static class Choices
 
     /// <summary>Returns the standard name for a spelling, or null if it is not a value of the enum.</summary>
     public static string? Find(Type type, string spelling) =>
-        Spellings(type).FirstOrDefault(choice => choice.Spelling == spelling).Name;
+        Spellings(type)
+            .FirstOrDefault(choice =>
+                string.Equals(choice.Spelling, spelling, StringComparison.OrdinalIgnoreCase)
+            )
+            .Name;
 }

@@ -41,7 +41,7 @@ internal static class KeySpellings
     }
 
     /// <summary>A change overrides a design, which overrides the shared scenario.</summary>
-    private static int PrecedenceOf(YamlEntry entry) =>
+    public static int PrecedenceOf(YamlEntry entry) =>
         entry.Key.Span.IsOutside ? 2
         : entry.IsFromDesign ? 1
         : 0;

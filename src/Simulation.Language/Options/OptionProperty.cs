@@ -42,6 +42,9 @@ internal sealed record OptionProperty
     /// <summary>Whether the key is required.</summary>
     public bool IsRequired { get; }
 
+    /// <summary>Whether a file must have the key, because the loader cannot fill it in.</summary>
+    internal bool MustBeWritten => IsRequired && Attribute.Default is null;
+
     /// <summary>Whether the value may be null, which is written <c>off</c>.</summary>
     public bool IsNullable { get; }
 

@@ -46,7 +46,7 @@ internal static class OptionSchema
             }
 
             if (
-                option is { IsRequired: true, Attribute.Evident: null }
+                option is { MustBeWritten: true, Attribute.Evident: null }
                 && KeySpellings.PluralOf(option) is null
             )
             {
@@ -93,7 +93,7 @@ internal static class OptionSchema
 
     private static string Describe(OptionProperty option, object? initial)
     {
-        bool showsDefault = !option.IsRequired && !OptionProperty.IsRecord(option.Type);
+        bool showsDefault = !option.MustBeWritten && !OptionProperty.IsRecord(option.Type);
         return showsDefault
             ? $"{option.Attribute.Summary} Default: {option.DescribeValue(initial)}."
             : option.Attribute.Summary;
@@ -104,13 +104,19 @@ internal static class OptionSchema
         if (OptionProperty.MapValueOf(type) is { } value)
         {
             JsonObject values =
-                OptionProperty.IsRecord(value) ? AnyOf(Of(value), new JsonObject { ["type"] = "null" })
+                value == typeof(RegionOptions)
+                    ? AnyOf(Of(value), new JsonObject { ["type"] = new JsonArray("null", "integer") })
+                : OptionProperty.IsRecord(value) ? AnyOf(Of(value), new JsonObject { ["type"] = "null" })
                 : value == typeof(string)
                     ? new JsonObject { ["type"] = new JsonArray("string", "number", "boolean") }
                 : value == typeof(IReadOnlyList<string>) && option.Key == "settings"
                     ? new JsonObject { ["type"] = new JsonArray("string", "number", "boolean", "array") }
                 : OfType(value, option);
-            var map = new JsonObject { ["type"] = "object", ["additionalProperties"] = values };
+            var map = new JsonObject
+            {
+                ["type"] = value == typeof(RegionOptions) ? new JsonArray("object", "array") : "object",
+                ["additionalProperties"] = values,
+            };
             return option.Property.DeclaringType == typeof(WorkloadOptions) && option.Key == "clients"
                 ? AnyOf(OfType(value, option), map)
                 : map;
@@ -130,7 +136,8 @@ internal static class OptionSchema
         }
 
         return !OptionProperty.IsRecord(type) ? OfScalar(type, option)
-            : OptionProperty.ShorthandOf(type) is { } main ? AnyOf(Of(type), OfScalar(main.Type, main))
+            : OptionProperty.ShorthandOf(type) is { } main
+                ? AnyOf(Of(type), OfScalar(OptionProperty.ElementOf(main.Type) ?? main.Type, main))
             : Of(type);
     }
 
@@ -152,7 +159,7 @@ internal static class OptionSchema
                 NumberPattern + " ?(B|[KMGT]iB?|[kKMGT]B|[kMGT])"
             ),
             _ when type == typeof(TransferPrice) => PatternSchema("\\$" + NumberPattern + "/GB"),
-            _ when type == typeof(HourlyPrice) => PatternSchema("\\$" + NumberPattern + "/h"),
+            _ when type == typeof(HourlyPrice) => PatternSchema("\\$" + NumberPattern + "(/h|/month)?"),
             _ when type == typeof(Bandwidth) => PatternSchema(NumberPattern + " ?[kKMGT]?i?(bit/s|B/s|bps)"),
             _ when type == typeof(Rate) => PatternSchema(
                 NumberPattern + "[kKM]? ?/ ?(" + TimeUnitPattern + "|" + DurationPattern + ")"

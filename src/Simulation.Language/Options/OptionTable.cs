@@ -55,7 +55,7 @@ internal static class OptionTable
     }
 
     private static string DescribeDefault(OptionProperty option, object defaults) =>
-        option.IsRequired ? "required" : option.DescribeValue(option.Property.GetValue(defaults));
+        option.MustBeWritten ? "required" : option.DescribeValue(option.Property.GetValue(defaults));
 
     private static (Type Type, string Step)? NestedRecord(Type type)
     {

@@ -15,6 +15,7 @@ namespace Simulation.Language.Products;
 internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
 {
     private readonly Dictionary<string, YamlEntry[]> _settingsByComponent = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _promotedByOperator = [];
     private readonly Dictionary<YamlScalar, Problem?> _warningBySetting = [];
 
     /// <summary>For each written setting, the warning that it has no effect, or null if it has one.</summary>
@@ -25,7 +26,7 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
         {
             var failover = new FailoverShorthands(scenario, kinds, problems);
             YamlMap rest = failover.SetAside(
-                StoreSpellings.WithProduct(written, problems),
+                new ImpliedStoreKeys(kinds, problems).Add(StoreSpellings.WithProduct(written, problems)),
                 out YamlMap shorthands
             );
             YamlMap component = failover.Expand(
@@ -35,6 +36,14 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
             if (NamedProduct.Of(component, kinds) is not { } product)
             {
                 return component;
+            }
+
+            if (
+                shorthands.At("promote.decision") is not null
+                && component.At("primary-backup.promotion.operator") is not null
+            )
+            {
+                _promotedByOperator.Add(name);
             }
 
             _settingsByComponent[name] = [.. component.Entries.Where(product.IsSetting)];
@@ -47,7 +56,23 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
     public YamlMap Expand(YamlMap scenario, IEnumerable<NodeSite> nodes) =>
         RewriteComponents(scenario, (name, component) =>
             NamedProduct.Of(component, kinds) is { } product
-                ? Expand(component, product with { Nodes = nodes }, _settingsByComponent[name], nodes)
+                ? Expand(
+                    RemoteStandbys.Add(
+                        component,
+                        product with
+                        {
+                            Nodes = nodes,
+                        },
+                        _promotedByOperator.Contains(name),
+                        problems
+                    ),
+                    product with
+                    {
+                        Nodes = nodes,
+                    },
+                    _settingsByComponent[name],
+                    nodes
+                )
                 : component
         );
 

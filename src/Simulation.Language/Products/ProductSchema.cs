@@ -39,11 +39,15 @@ internal static class ProductSchema
             ),
         };
         properties[StoreSpellings.Failover] = Spelling(properties[NamedProduct.Key]!, NamedProduct.Key);
-        if (properties["replication"]?["properties"]?[StoreSpellings.Consistency] is { } level)
+        if (properties["replication"]?["anyOf"]?[0]?["properties"]?[StoreSpellings.Consistency] is { } level)
         {
             properties[StoreSpellings.Consistency] = Spelling(level, "replication.consistency");
         }
 
+        properties.TryAdd(
+            "replicas",
+            new JsonObject { ["description"] = "The same as 'replication.factor'." }
+        );
         foreach (ProductModel model in models)
         {
             IEnumerable<string> names = model

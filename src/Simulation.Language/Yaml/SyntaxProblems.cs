@@ -24,6 +24,22 @@ internal sealed class SyntaxProblems(string file, string text, ProblemList probl
             return;
         }
 
+        if (
+            open is not null
+            && CharacterAt(at) == '{'
+            && at.Column > 1
+            && Lines[at.Line - 1][(int)at.Column - 2] == '$'
+        )
+        {
+            problems.Error(
+                ProblemCode.Unclosed,
+                SpanAt(at),
+                "a parameter inside {} or [] needs quotes",
+                "write \"${name}\""
+            );
+            return;
+        }
+
         bool isQuote = message.Contains("quoted", StringComparison.Ordinal);
         if (open is var (bracket, opened) && !isQuote && message != TooDeepMessage)
         {

@@ -70,6 +70,12 @@ internal static class ExpectationParser
             case "run":
                 cursor.Take();
                 return cursor.Expect("stopped") ? new Expectation.RunStopped() : null;
+            case var word
+                when cursor.IsLastWord
+                    && vocabulary is { Workloads: [var only] }
+                    && vocabulary.Model(word) is { } model:
+                cursor.Take();
+                return new Expectation.IsModel(only, model);
             default:
                 return ParseComparison(cursor, vocabulary);
         }
@@ -274,6 +280,7 @@ internal static class ExpectationParser
             ">" => Comparison.Greater,
             ">=" => Comparison.GreaterOrEqual,
             "==" => Comparison.Equal,
+            "=" when cursor.AdjacentText is not ['<' or '>' or '=' or '!', ..] => Comparison.Equal,
             "!=" => Comparison.NotEqual,
             _ => null,
         };

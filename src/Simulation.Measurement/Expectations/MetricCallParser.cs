@@ -50,7 +50,9 @@ internal static class MetricCallParser
         var filters = new List<(ExpressionToken Key, ExpressionToken Value)>();
         Aggregate? aggregate = null;
         ExpressionToken metricName = name;
-        int function = Array.FindIndex(Aggregates, known => known.Name == name.Text);
+        int function = Array.FindIndex(Aggregates, known =>
+            string.Equals(known.Name, name.Text, StringComparison.OrdinalIgnoreCase)
+        );
         if (cursor.TakeIf("("))
         {
             // Treat an unknown name as an aggregate unless a filter follows the parenthesis.
@@ -71,6 +73,11 @@ internal static class MetricCallParser
                 return null;
             }
             aggregate = function >= 0 ? Aggregates[function].Aggregate : null;
+        }
+        else if (function >= 0 && Aggregates[function].Aggregate <= Aggregate.P999)
+        {
+            // A percentile alone is one of the latency.
+            (aggregate, metricName) = (Aggregates[function].Aggregate, name with { Text = "latency" });
         }
         else if (function >= 0)
         {

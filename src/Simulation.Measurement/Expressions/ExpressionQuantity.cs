@@ -35,6 +35,7 @@ internal static class ExpressionQuantity
         ("MiB", MetricUnit.Bytes, 1 << 20, 1),
         ("GiB", MetricUnit.Bytes, 1 << 30, 1),
         (Dollar, MetricUnit.Money, 1_000_000, 1),
+        (Dollar + "/month", MetricUnit.Money, 1_000_000, 1),
     ];
 
     /// <summary>Parses a quantity of the expected unit.</summary>
@@ -76,7 +77,9 @@ internal static class ExpressionQuantity
             return null;
         }
         var (_, kind, factor, divisor) = Units[found];
-        if (kind != expectedUnit)
+
+        // Zero is the same in every unit.
+        if (kind != expectedUnit && !(unit.Length == 0 && value == 0))
         {
             message =
                 unit.Length == 0

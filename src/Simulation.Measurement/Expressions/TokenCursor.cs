@@ -21,6 +21,9 @@ internal sealed class TokenCursor(string text)
             ? _tokens[_index + 1].Text
             : "";
 
+    /// <summary>Whether only one token is left.</summary>
+    public bool IsLastWord => _index + 2 == _tokens.Count;
+
     /// <summary>Whether a key and an equals sign come next.</summary>
     public bool IsFilterNext => _index + 1 < _tokens.Count && _tokens[_index + 1].Text == "=";
 

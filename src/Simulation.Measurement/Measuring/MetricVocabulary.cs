@@ -28,11 +28,18 @@ public sealed record MetricVocabulary
 
     /// <summary>The metric of this name or alias; null when there is none.</summary>
     public MetricDefinition? Metric(string name) =>
-        Metrics.FirstOrDefault(metric => metric.Name == name || metric.Aliases.Contains(name));
+        Metrics.FirstOrDefault(metric => metric.Name == name || metric.Aliases.Contains(name))
+        ?? Metrics.FirstOrDefault(metric =>
+            metric.Aliases.Prepend(metric.Name).Contains(name, StringComparer.OrdinalIgnoreCase)
+        );
 
     /// <summary>The canonical name of the model of this name or alias; null when there is none.</summary>
     public string? Model(string name) =>
-        Models.FirstOrDefault(model => model.Name == name || model.Aliases.Contains(name))?.Name;
+        Models
+            .FirstOrDefault(model =>
+                model.Aliases.Prepend(model.Name).Contains(name, StringComparer.OrdinalIgnoreCase)
+            )
+            ?.Name;
 }
 
 /// <summary>A consistency model's canonical name, and its other accepted names.</summary>

@@ -54,6 +54,11 @@ internal sealed class FlowGraph
             }
         }
 
+        if (plan.Options is ITrafficRouterOptions { Target: [_, _, ..] targets })
+        {
+            node.Forwards.AddRange(targets.Select(name => (_nodesByName[name], IsOptional: false)));
+        }
+
         if (node.Forwards.Count == 0 && deployed.Truth != truth && OwnerOfData(node) is { } next)
         {
             node.Forwards.Add((next, IsOptional: false));

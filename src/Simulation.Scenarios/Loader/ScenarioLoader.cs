@@ -100,6 +100,8 @@ public sealed class ScenarioLoader
             return null;
         }
 
+        map = EvidentValues.AddToFile(ShortForms.Expand(map, _options.Kinds));
+
         _designs = Designs.Read(map, includes, _problems);
         _designs?.RemovesBlankBlocks = _removesBlankBlocks;
         map = _designs?.AddToMatrix(map) ?? map.Without(Designs.Key);
@@ -280,13 +282,16 @@ public sealed class ScenarioLoader
         ReportUnsetSecrets(written, map[ScriptReader.Key], resolved);
         written = RemovedKeys.Drop(written, _options.IsStored, _problems);
 
-        // A design, a change or a parameter may have added faults.
+        // A design, a change or a parameter may have added faults and short forms.
+        written = CombinedExpectations.Split(ShortForms.Expand(written, _context.Kinds));
+        written = EvidentValues.AddToCell(written, _context.Kinds, _problems);
         written = WithStandardSpelling(products.SetAsideSettings(FaultIds.AddDefaults(written)));
         written = HomeRegion.MoveToFront(OneOffJobs.WithTargets(written, script));
         var programs = new ProgramBinder(_extensions.Gate, _context.Kinds, _problems);
+        YamlMap placed = OwnServers.Expand(written, _context);
         YamlMap expanded = products.Expand(
-            WithPartitioning(written),
-            DefaultTopology.NodesOf(written, _context)
+            WithPartitioning(placed),
+            DefaultTopology.NodesOf(placed, _context)
         );
         YamlMap plain = programs.Bind(WithDefaults(new Totals(_problems).Check(expanded)));
         ulong? seed = _options.Seed ?? MatrixSeeds.Of(cell, _problems);
@@ -321,7 +326,7 @@ public sealed class ScenarioLoader
         {
             HasWrittenSeed = seed is not null || written["seed"] is not null,
             Programs = programs.Programs,
-            Stages = new(map, written, expanded) { Parameters = resolved },
+            Stages = new(map, written, expanded) { Parameters = resolved, Placed = placed },
         };
         HashSet<YamlScalar> idleKeys = _unusedOptions.Add(bound, plain, products.WarningBySetting);
         return WithSources(bound, plain, idleKeys, settings, script);
@@ -385,6 +390,7 @@ public sealed class ScenarioLoader
     private void CheckValidCell(ScenarioCell cell, YamlMap root, LoadedScript? script)
     {
         new LockCheck(cell, root, _problems).Check();
+        new RouterCheck(cell, root, _problems).Check();
         new KeySpaceCheck(cell, root, _problems).Check();
         new ConsistencyCheck(cell, root, _problems).Check();
         new IdleFaultCheck(cell, root, _problems).Check();
@@ -407,7 +413,7 @@ public sealed class ScenarioLoader
 
     private YamlMap WithStandardSpelling(YamlMap written) =>
         new ValueSpellings(
-            new RealNames(_context.Kinds, _problems).Translate(written),
+            EvidentValues.WithShardOwners(new RealNames(_context.Kinds, _problems).Translate(written)),
             _context.Kinds,
             _problems
         ).Normalize();
@@ -424,7 +430,11 @@ public sealed class ScenarioLoader
     {
         YamlMap named = ImplicitReferences.Add(written, _context.Kinds);
         return DefaultSizes.AddDefaults(
-            DefaultLocations.AddDefaults(DefaultTopology.AddDefaults(named, _context.Kinds), _context.Kinds),
+            DefaultLocations.AddDefaults(
+                DefaultTopology.AddDefaults(named, _context.Kinds),
+                _context.Kinds,
+                DefaultTopology.NodesOf(named, _context)
+            ),
             _context.Kinds
         );
     }

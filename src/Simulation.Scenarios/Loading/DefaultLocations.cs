@@ -1,5 +1,6 @@
 using System.Globalization;
 using Simulation.Components;
+using Simulation.Components.Placement;
 using Simulation.Kernel.Options;
 using Simulation.Language.Names;
 using Simulation.Language.Options;
@@ -7,7 +8,7 @@ using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 
-/// <summary>Fills in the locations of clients and standbys that the rest of a scenario implies.</summary>
+/// <summary>Fills in the locations of clients, standbys and endpoints that the rest of a scenario implies.</summary>
 internal static class DefaultLocations
 {
     public const string ClientsKey = "clients";
@@ -15,7 +16,7 @@ internal static class DefaultLocations
     private const string StandbysKey = "replicas";
 
     /// <summary>Returns the scenario with those locations written out. It must already have its topology.</summary>
-    public static YamlMap AddDefaults(YamlMap root, KindCatalog kinds)
+    public static YamlMap AddDefaults(YamlMap root, KindCatalog kinds, IEnumerable<NodeSite> nodes)
     {
         if (root.EntryOf("workload") is { Value: YamlList workloads } load)
         {
@@ -39,7 +40,7 @@ internal static class DefaultLocations
                         .. components.Entries.Select(one =>
                             one with
                             {
-                                Value = WithStandbys(one.Value, kinds),
+                                Value = WithEndpoints(WithStandbys(one.Value, kinds), root, nodes),
                             }
                         ),
                     ],
@@ -79,6 +80,41 @@ internal static class DefaultLocations
                     )
                 : [Group(regions[0], total.Text)];
         return map.With(entry.Key, new YamlMap(total.Span, [.. groups]));
+    }
+
+    /// <summary>Lists the endpoints of a router whose strategy does not depend on their order.</summary>
+    private static YamlNode WithEndpoints(YamlNode component, YamlMap root, IEnumerable<NodeSite> nodes)
+    {
+        if (
+            component is not YamlMap map
+            || map.Options().Text("kind") != "traffic-router"
+            || map["order"] is not null
+        )
+        {
+            return component;
+        }
+
+        IEnumerable<YamlScalar> RegionsOf(YamlScalar target)
+        {
+            var places = DeclaredNames.ScalarsOf(
+                ((root["components"] as YamlMap)?[target.Text] as YamlMap)?["runs-on"]
+            );
+            return from node in nodes
+                where places is [] || places.Any(place => node.IsIn(place.Text))
+                select target with
+                {
+                    Text = node.Place.Region,
+                };
+        }
+
+        IEnumerable<YamlScalar> endpoints =
+            map["weights"] is YamlMap weights ? weights.Entries.Select(one => one.Key)
+            : map.Options().Text("strategy") is "latency" or "geo"
+                ? DeclaredNames.ScalarsOf(map["target"]).SelectMany(RegionsOf)
+            : [];
+        return endpoints.DistinctBy(one => one.Text, StringComparer.Ordinal).ToArray() is [_, ..] order
+            ? map.WithDefault("order", new YamlList(map.Span, order))
+            : map;
     }
 
     /// <summary>Puts a standby in each other entry of <c>runs-on</c>, if one entry is the primary's.</summary>

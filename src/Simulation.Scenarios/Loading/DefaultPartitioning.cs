@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Components.Sharding;
 using Simulation.Language.Names;
@@ -11,11 +12,23 @@ namespace Simulation.Scenarios.Loading;
 
 /// <summary>
 /// Adds the defaults of sharded databases: routers for a single shard whose product or resharding faults need them, and
-/// the product's number of replicas. The loader leaves them out if the scenario is valid only without them.
+/// the number of replicas. The loader leaves them out if the scenario is valid only without them.
 /// </summary>
 internal static class DefaultPartitioning
 {
     private const string FactorKey = "replication.factor";
+
+    /// <summary>The most nodes of which each has a replica of every shard.</summary>
+    private const int FullCopiesMax = 5;
+
+    private static readonly string[] LayoutKeys =
+    [
+        FactorKey,
+        "primary",
+        "replicas",
+        "raft.layout",
+        "primary-backup.regions",
+    ];
 
     private static readonly KeyValuePair<string, string> Routers = new("partition.by", "directory");
 
@@ -65,7 +78,7 @@ internal static class DefaultPartitioning
 
             // A generated topology comes with its own factor.
             if (
-                features.ShardReplicas is { } factor
+                (features.ShardReplicas ?? UsualFactorOf(written, scenario, context)) is { } factor
                 && (isResharded || written["shards"] is not null)
                 && scenario["topology"] is not null
                 && written.At(FactorKey) is null
@@ -87,6 +100,29 @@ internal static class DefaultPartitioning
                 ? bound.Kind.ReshardingRefusal(bound.Options) is not null
                 : null;
         }
+    }
+
+    /// <summary>Returns three for several shards on many nodes, unless other keys decide where the replicas are.</summary>
+    private static int? UsualFactorOf(YamlMap component, YamlMap scenario, BindContext context)
+    {
+        if (component.Options().Text("kind") != "database" || component.Options().Count("shards") is not > 1)
+        {
+            return null;
+        }
+
+        YamlMap keys = component.WithDefaults(
+            NamedProduct.Of(component, context.Kinds)?.KeysFor(component) ?? component
+        );
+        IReadOnlyList<YamlScalar> places = DeclaredNames.ScalarsOf(component["runs-on"]);
+        return
+            LayoutKeys.All(key => keys.At(key) is null)
+            && DefaultTopology
+                .NodesOf(scenario, context)
+                .Where(node => places is [] || places.Any(place => node.IsIn(place.Text)))
+                .Skip(FullCopiesMax)
+                .Any()
+            ? ComponentKind.CopiesUsual
+            : null;
     }
 
     private static IEnumerable<string> ReshardedNames(YamlMap scenario, BindContext context) =>

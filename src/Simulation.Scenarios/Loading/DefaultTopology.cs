@@ -16,7 +16,7 @@ namespace Simulation.Scenarios.Loading;
 /// </summary>
 internal static class DefaultTopology
 {
-    private const string DefaultRegion = "lab";
+    public const string Region = "lab";
 
     /// <summary>The component and workload keys that always refer to locations.</summary>
     private static readonly string[] LocationKeys = [RunsOnKey, "order", "primary"];
@@ -43,27 +43,40 @@ internal static class DefaultTopology
             Entries =
             [
                 .. components.Entries.Select(one =>
-                {
-                    var component = (YamlMap)one.Value;
-                    (int count, IReadOnlyList<KeyValuePair<string, string>> options) = DeploymentOf(
-                        component,
-                        kinds
-                    );
-                    YamlNode[] own =
-                    [
-                        .. Enumerable
-                            .Range(1, count)
-                            .Select(number => Scalar(one.Value, $"{one.Key.Text}-{number}")),
-                    ];
-                    nodes.AddRange(own);
-                    YamlMap there = WithRunsOn(component, component.KindIn(kinds), own);
-                    return one with { Value = there.WithDefaults(options) };
-                }),
+                    one with
+                    {
+                        Value = OnOwnNodes((YamlMap)one.Value, kinds, count =>
+                        {
+                            YamlNode[] own =
+                            [
+                                .. Enumerable
+                                    .Range(1, count)
+                                    .Select(number => Scalar(one.Value, $"{one.Key.Text}-{number}")),
+                            ];
+                            nodes.AddRange(own);
+                            return own;
+                        }),
+                    }
+                ),
             ],
         };
         YamlMap region = Map(root, ("nodes", new YamlList(root.Span, nodes)));
-        YamlMap topology = Map(root, ("regions", Map(root, (DefaultRegion, region))));
+        YamlMap topology = Map(root, ("regions", Map(root, (Region, region))));
         return root.With(entry.Key, placed).With(Scalar(root, "topology"), topology);
+    }
+
+    /// <summary>Returns whether a component has processes, and says nothing about where they run.</summary>
+    public static bool NeedsNodes(YamlMap component, ComponentKind kind) =>
+        !LocationKeys.Any(key => component[key] is not null)
+        && OptionProperty.Of(kind.OptionsType).Any(option => option.Key == RunsOnKey)
+        && kind.Sizing(Activator.CreateInstance(kind.OptionsType)!)?.NeedsServers != false;
+
+    /// <summary>Places a component on its usual number of nodes.</summary>
+    /// <param name="create">Creates a number of nodes, and returns their names.</param>
+    public static YamlMap OnOwnNodes(YamlMap component, KindCatalog kinds, Func<int, YamlNode[]> create)
+    {
+        (int count, IReadOnlyList<KeyValuePair<string, string>> options) = DeploymentOf(component, kinds);
+        return WithRunsOn(component, component.KindIn(kinds), create(count)).WithDefaults(options);
     }
 
     /// <summary>Enumerates the nodes of the written or generated topology. An invalid one has none.</summary>
@@ -94,7 +107,9 @@ internal static class DefaultTopology
             ? component
             : component.With(
                 Scalar(component, RunsOnKey),
-                type == typeof(string) ? nodes[0] : new YamlList(component.Span, nodes)
+                type == typeof(string) && nodes is [var first, ..]
+                    ? first
+                    : new YamlList(component.Span, nodes)
             );
     }
 
@@ -102,7 +117,7 @@ internal static class DefaultTopology
         LocationKeys.Any(key => map[key] is not null)
         || (
             map[DefaultLocations.ClientsKey] is YamlMap clients
-            && clients.Keys.Any(region => region != DefaultRegion)
+            && clients.Keys.Any(region => region != Region)
         );
 
     /// <summary>Returns the number of nodes to create for a component, and its default options on them.</summary>

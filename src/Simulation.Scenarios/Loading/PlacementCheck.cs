@@ -96,7 +96,7 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
         [
             .. from node in _nodes.In(plan.Places)
             join region in topology.Regions on node.Place.Region equals region.Key
-            select (node.Name, region.Value.Cores),
+            select (node.Name, region.Value.SettingsOf(node.Name).Cores),
         ];
         if (plan.Threads is null && Array.Find(servers, server => server.Cores is null).Node is { } unlimited)
         {

@@ -9,6 +9,9 @@ namespace Simulation.Scenarios.Loading;
 /// <param name="Expanded">The scenario with the keys of its products.</param>
 internal sealed record ScenarioStages(YamlMap Source, YamlMap Translated, YamlMap Expanded)
 {
+    /// <summary><see cref="Translated"/> with named nodes in place of <c>servers</c>.</summary>
+    public YamlMap Placed { get; init; } = Translated;
+
     /// <summary>The parameters with the cell's values.</summary>
     public IReadOnlyList<Parameter> Parameters { get; init; } = [];
 }

@@ -55,15 +55,22 @@ internal static class TopologyBuilder
             .. from region in options.Regions
             from node in NodesOf(region.Key, region.Value)
             where places.Count == 0 || places.Any(new NodeSite(node.Name, node.Place).IsIn)
-            select region.Value.Cores,
+            select region.Value.SettingsOf(node.Name).Cores,
         ];
 
     /// <summary>Returns the place of the node at an index in a region, whose zones take turns.</summary>
-    public static Place PlaceOf(string name, RegionOptions region, int index) =>
-        new(region.Cloud, name, region.Zones.Count == 0 ? "" : region.Zones[index % region.Zones.Count]);
+    /// <param name="node">The node's name, for which the region may set a zone.</param>
+    public static Place PlaceOf(string name, RegionOptions region, int index, string node = "") =>
+        new(
+            region.Cloud,
+            name,
+            region.Zones.Count == 0
+                ? ""
+                : region.SettingsOf(node).Zone ?? region.Zones[index % region.Zones.Count]
+        );
 
     private static IEnumerable<(string Name, Place Place)> NodesOf(string name, RegionOptions region) =>
-        region.NodeNames(name).Select((node, index) => (node, PlaceOf(name, region, index)));
+        region.NodeNames(name).Select((node, index) => (node, PlaceOf(name, region, index, node)));
 
     private static void AddNodes(World world, string name, RegionOptions region, SimDuration messageCost)
     {
@@ -71,7 +78,7 @@ internal static class TopologyBuilder
         {
             Node node = world.Topology.AddNode(nodeName, place);
             node.LimitProcessor(messageCost);
-            if (region.Cores is { } cores)
+            if (region.SettingsOf(nodeName).Cores is { } cores)
             {
                 node.LimitCores(cores);
             }

@@ -27,6 +27,7 @@ internal static class CostMeasurer
     {
         bool hasPrices = options.Regions.Any(region =>
             region.Value is { Egress: not null } or { NodeHour: not null }
+            || region.Value.ByNode.Any(one => one.Value.NodeHour is not null)
         );
         if (options.Cost is null && !hasPrices)
         {
@@ -35,7 +36,7 @@ internal static class CostMeasurer
 
         CostOptions cost = options.Cost ?? new CostOptions();
         long nodes = options.Regions.Sum(region =>
-            region.Value.NodeNames(region.Key).Count * OfNode(options, region.Value).Micros
+            region.Value.NodeNames(region.Key).Sum(node => OfNode(options, region.Value, node).Micros)
         );
         Int128 month = (Int128)HoursPerMonth * 3_600.Seconds.Nanoseconds;
         List<LinkCost> links = [];
@@ -67,8 +68,12 @@ internal static class CostMeasurer
     }
 
     /// <summary>Returns the monthly cost of one node in a region.</summary>
-    public static Money OfNode(TopologyOptions options, RegionOptions region) =>
-        new((region.NodeHour ?? (options.Cost ?? new CostOptions()).NodeHour).PerHour.Micros * HoursPerMonth);
+    public static Money OfNode(TopologyOptions options, RegionOptions region, string node) =>
+        region.SettingsOf(node) is { Billed: true } own
+            ? new(
+                (own.NodeHour ?? (options.Cost ?? new CostOptions()).NodeHour).PerHour.Micros * HoursPerMonth
+            )
+            : default;
 
     /// <summary>Sums the traffic between the zones of two regions into one link.</summary>
     private static LinkCost MergeZones(IGrouping<(string Source, string Target), LinkCost> zones) =>

@@ -6,6 +6,7 @@ using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
 using Simulation.Language.Format;
 using Simulation.Language.Matrix;
+using Simulation.Language.Names;
 using Simulation.Language.Options;
 using Simulation.Language.Products;
 using Simulation.Language.Yaml;
@@ -92,30 +93,23 @@ internal static partial class ScenarioSchema
             ),
             new(
                 "workload",
-                ListSchema(
+                ListOrItemSchema(
                     "The client workloads, with their targets, operations and rates.",
-                    WorkloadSchema(settings)
+                    RealNameSchema.Add(
+                        OptionSchema.Of(typeof(WorkloadOptions)),
+                        ProductSetting.Workload,
+                        settings
+                    )
                 )
             ),
             new(
                 "faults",
-                ListSchema("The faults to inject, and their timing.", OneOf(kinds.Faults.Select(FaultSchema)))
+                ListOrItemSchema(
+                    "The faults to inject, and their timing.",
+                    OneOf(kinds.Faults.Select(FaultSchema))
+                )
             ),
         ];
-
-    /// <summary>A workload that runs a function once needs no target.</summary>
-    private static JsonObject WorkloadSchema(IReadOnlyList<RealSetting> settings)
-    {
-        static JsonObject Requiring(string key) => new() { ["required"] = new JsonArray(key) };
-        JsonObject schema = RealNameSchema.Add(
-            OptionSchema.Of(typeof(WorkloadOptions)),
-            ProductSetting.Workload,
-            settings
-        );
-        schema["required"] = new JsonArray("name");
-        schema["anyOf"] = new JsonArray(Requiring("target"), Requiring("run"));
-        return schema;
-    }
 
     /// <summary>Checks only a design's top-level keys, because any value below them may be incomplete.</summary>
     private static JsonObject DesignSchema(IEnumerable<string> keys) =>
@@ -136,7 +130,19 @@ internal static partial class ScenarioSchema
     {
         JsonObject schema = OptionSchema.Of(
             kind.OptionsType,
-            [new("kind", ConstSchema(kind.Name, kind.Summary))]
+            [
+                new("kind", ConstSchema(kind.Name, kind.Summary)),
+                .. from key in OwnServers.Keys
+                where OwnServers.AreOffered(kind)
+                select KeyValuePair.Create(
+                    key.Key,
+                    new JsonObject
+                    {
+                        ["description"] = key.Value,
+                        ["type"] = new JsonArray("integer", "string", "object"),
+                    }
+                ),
+            ]
         );
         return ProductSchema.Add(RealNameSchema.Add(schema, kind.Name, settings), kind.Name, kinds);
     }
@@ -156,6 +162,15 @@ internal static partial class ScenarioSchema
             ]
         );
         var required = (JsonArray?)own["required"] ?? [];
+        if (EvidentValues.ComponentKeyOf(kind.OptionsType) is { } key)
+        {
+            own["properties"]![EvidentValues.Target] = new JsonObject
+            {
+                ["description"] = $"The same as '{key}'.",
+            };
+            required.RemoveAll(name => (string?)name == key);
+        }
+
         own["required"] = new JsonArray([
             .. ((JsonArray)common["required"]!).Concat(required).Select(name => name!.DeepClone()),
         ]);
@@ -181,6 +196,16 @@ internal static partial class ScenarioSchema
 
     private static JsonNode AnyIfEmpty(JsonObject values) =>
         values.Count == 0 ? JsonValue.Create(true) : values;
+
+    private static JsonObject ListOrItemSchema(string description, JsonObject item) =>
+        new()
+        {
+            ["description"] = description,
+            ["anyOf"] = new JsonArray(
+                new JsonObject { ["type"] = "array", ["items"] = item },
+                new JsonObject { ["type"] = "object" }
+            ),
+        };
 
     private static JsonObject ListSchema(string description, JsonObject items) =>
         new()

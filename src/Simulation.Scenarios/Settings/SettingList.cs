@@ -89,6 +89,7 @@ internal sealed class SettingList
             };
         return ofVendor
             .Prepend(OfType(position, source, component.Kind, product))
+            .Concat(OfServers(position.At(OwnServers.Key)))
             .Concat(
                 OfRecord(
                     position with
@@ -107,6 +108,18 @@ internal sealed class SettingList
                     : one
             );
     }
+
+    /// <summary>Returns each written count of a component's <c>servers</c>.</summary>
+    private IEnumerable<Setting> OfServers(SettingPosition servers) =>
+        from position in servers.Written is YamlMap sites ? sites.Keys.Select(servers.At) : [servers]
+        where position is { Written: YamlScalar, Final: null }
+        select Create(position, Format(position.Written!)) with
+        {
+            Help = OwnServers.Keys[OwnServers.Key],
+            Domain = ValueDomain.Counts,
+            IsDecision = true,
+            IsMain = true,
+        };
 
     /// <summary>Returns the component's kind, or its product with the others that the kind can run.</summary>
     private Setting OfType(
@@ -145,7 +158,13 @@ internal sealed class SettingList
             let nodes = position.At("nodes")
             from setting in OfRecord(position, OptionsInEffect.Of(region.Value, position.Final))
             // A change cannot address a region of the default topology.
-            select position.Written is null ? setting with { Domain = new() }
+            where !setting.Path.StartsWith(position.At("by-node").Path, StringComparison.Ordinal)
+            select position.Written is null
+            || (setting.Path == nodes.Path && OwnServers.AreIn(_cell.Stages!.Translated))
+                ? setting with
+                {
+                    Domain = new(),
+                }
             : setting.Path == nodes.Path ? setting with { Domain = DomainOfNodes(nodes.Final, region.Key) }
             : setting
         ).Concat(

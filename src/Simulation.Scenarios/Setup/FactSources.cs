@@ -16,7 +16,10 @@ namespace Simulation.Scenarios.Setup;
 /// <param name="findOwner">Returns the node at that path in one of the scenario's stages, or null.</param>
 internal sealed class FactSources(ScenarioCell cell, string owner, Func<YamlMap, YamlNode?> findOwner)
 {
-    private readonly YamlNode? _written = cell.Stages is { } stages ? findOwner(stages.Translated) : null;
+    private readonly YamlNode? _written =
+        cell.Stages is not { } stages ? null
+        : (findOwner(stages.Translated) as YamlMap)?[OwnServers.Key] is null ? findOwner(stages.Translated)
+        : findOwner(stages.Placed);
 
     /// <summary>The product's keys with the written settings, and with each of those removed or changed.</summary>
     private IReadOnlyList<(string Setting, YamlMap Written, YamlMap Changed)> Expansions =>

@@ -57,6 +57,12 @@ internal sealed record ServiceOptions : IValidatedOptions, IConditionalOptions, 
     [Option("Scales the number of replicas with the load.")]
     public AutoscaleOptions? Autoscale { get; init; }
 
+    [Option(
+        "Adds servers that are switched off. They start when a router first finds a site unhealthy in which the "
+            + "service runs, and then stay on."
+    )]
+    public ColdOptions? Cold { get; init; }
+
     [Option("The number of requests that a replica processes concurrently.", Min = "1")]
     [Decision(IsMain = true)]
     public int Workers { get; init; } = 1;
@@ -294,6 +300,19 @@ internal sealed record ServiceOptions : IValidatedOptions, IConditionalOptions, 
         )
         {
             yield return ("replicas", "must be between 'autoscale.min' and 'autoscale.max'");
+        }
+
+        if (Cold is not null && (Autoscale is not null || Replicas is not null))
+        {
+            yield return (
+                "cold",
+                $"'cold' runs one replica on each server: remove '{(Autoscale is null ? "replicas" : "autoscale")}'"
+            );
+        }
+
+        if (Cold is { Servers.Count: > 0 })
+        {
+            yield return ("cold", "only a component of kind service can have cold servers");
         }
 
         if (Rpc is not null && Deadline == DeadlineRule.Propagate)

@@ -9,6 +9,7 @@ using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
+using Simulation.Services.Scaling;
 
 namespace Simulation.Services.Routing;
 
@@ -224,6 +225,11 @@ internal sealed class NameServer(int number, string name, NameService service, C
                 check.Endpoint.IsHealthy ? TrafficRouter.EndpointHealthy : TrafficRouter.EndpointUnhealthy,
                 check.Endpoint.Name
             );
+            if (!check.Endpoint.IsHealthy)
+            {
+                ColdServers.OnUnhealthy(World, check.Endpoint.Name);
+            }
+
             UpdateRouting();
         }
     }

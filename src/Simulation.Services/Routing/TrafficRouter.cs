@@ -66,9 +66,9 @@ internal sealed class TrafficRouterDefinition : ModelDefinition<TrafficRouterOpt
         TrafficRouterOptions options,
         KvFunction function,
         Func<string, KvFunction, bool> dependencySupports
-    ) => dependencySupports(options.Target, function);
+    ) => options.Target.All(name => dependencySupports(name, function));
 
-    public override IReadOnlyList<string> Dependencies(TrafficRouterOptions options) => [options.Target];
+    public override IReadOnlyList<string> Dependencies(TrafficRouterOptions options) => options.Target;
 
     public override ConnectionProblem? CheckConnection(
         TrafficRouterOptions options,
@@ -83,10 +83,10 @@ internal sealed class TrafficRouterDefinition : ModelDefinition<TrafficRouterOpt
     public override Component Deploy(ComponentDeployment deployment, TrafficRouterOptions options)
     {
         World world = deployment.World;
-        Component target = deployment.Find(options.Target);
+        Component target = Join([.. options.Target.Distinct(StringComparer.Ordinal).Select(deployment.Find)]);
         var service = new NameService(world, deployment.Name, options)
         {
-            TargetServesReads = deployment.Serves(options.Target, KvFunction.Read),
+            TargetServesReads = options.Target.All(name => deployment.Serves(name, KvFunction.Read)),
         };
         List<Node> nodes =
         [
@@ -126,4 +126,18 @@ internal sealed class TrafficRouterDefinition : ModelDefinition<TrafficRouterOpt
             RouteOf = client => new StubResolver(service, client),
         };
     }
+
+    /// <summary>Returns one component with the replicas of several, whose writes end in the same store.</summary>
+    private static Component Join(Component[] targets) =>
+        targets is [var only]
+            ? only
+            : targets[^1] with
+            {
+                Replicas = [.. targets.SelectMany(one => one.Replicas)],
+                ShouldBeRunning = replica =>
+                    targets.Any(one => one.Replicas.Contains(replica) && one.ShouldBeRunning(replica)),
+                AnswersProbes = targets.All(one => one.AnswersProbes),
+                SupportsDeadlines = targets.All(one => one.SupportsDeadlines),
+                SupportsRpc = targets.All(one => one.SupportsRpc),
+            };
 }

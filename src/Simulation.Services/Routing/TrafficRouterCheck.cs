@@ -17,7 +17,7 @@ internal static class TrafficRouterCheck
                 ? new(
                     "target",
                     $"the choices of '{target.Name}' have no effect on the clients of another traffic router",
-                    $"write 'target: {inner.Target}'"
+                    $"write 'target: {(inner.Target is [var only] ? only : $"[{string.Join(", ", inner.Target)}]")}'"
                 )
             : options.Health.Depth != HealthCheckDepth.Shallow && !target.Serves(KvFunction.Read)
                 ? new(
@@ -35,9 +35,15 @@ internal static class TrafficRouterCheck
         ScenarioOutline scenario
     )
     {
-        IReadOnlyList<string> places = scenario.PlacesOf(options.Target);
+        IReadOnlyList<string>[] ofEach = [.. options.Target.Select(scenario.PlacesOf)];
+        string[] places = ofEach.Any(one => one is [])
+            ? []
+            : [.. ofEach.SelectMany(one => one).Distinct(StringComparer.Ordinal)];
         NodeSite[] hosts = [.. scenario.Servers.Where(server => places.Any(server.IsIn))];
-        if (hosts.Length == 0 || scenario.Components[options.Target] is TrafficRouterOptions)
+        if (
+            hosts.Length == 0
+            || options.Target.Any(name => scenario.Components[name] is TrafficRouterOptions)
+        )
         {
             return [];
         }
@@ -49,7 +55,8 @@ internal static class TrafficRouterCheck
         return empty.Select(endpoint => new TextMistake(
             0,
             endpoint.Place.Length,
-            $"'{options.Target}' has no replica in '{endpoint.Place}'",
+            (options.Target is [var only] ? $"'{only}' has no replica" : "no target has a replica")
+                + $" in '{endpoint.Place}'",
             $"name locations where it runs: {string.Join(", ", places)}"
         )
         {

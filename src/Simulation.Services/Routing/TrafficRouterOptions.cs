@@ -61,24 +61,33 @@ internal enum RoutingMode
 /// <summary>Options for a component of kind <c>traffic-router</c>.</summary>
 internal sealed record TrafficRouterOptions : ITrafficRouterOptions, IValidatedOptions, IConditionalOptions
 {
+    private readonly RoutingStrategy? _strategy;
+
     [Option(
-        "The component that receives the traffic. It may be omitted if exactly one service is not called "
-            + "by another component.",
+        "The component that receives the traffic, or several services or gateways, such as one for each site. "
+            + "It may be omitted if exactly one service is not called by another component.",
         Names = NameKind.Component,
         Evident = ComponentPart.Front
     )]
-    public required string Target { get; init; }
+    public required IReadOnlyList<string> Target { get; init; }
 
     [Option(
         "The endpoints in priority order. Each is a node, zone, region or cloud, and consists of the "
             + "target's replicas there.",
-        Names = NameKind.Place
+        Names = NameKind.Place,
+        Default = "the keys of 'weights', or with 'strategy' latency or geo, the target's regions"
     )]
     public required IReadOnlyList<string> Order { get; init; }
 
-    [Option("How the endpoint for a client is selected: failover, weighted, latency or geo.")]
+    [Option(
+        "How the endpoint for a client is selected: failover, weighted, latency or geo. 'weights' implies weighted."
+    )]
     [Decision]
-    public RoutingStrategy Strategy { get; init; } = RoutingStrategy.Failover;
+    public RoutingStrategy Strategy
+    {
+        get => _strategy ?? (Weights.Count > 0 ? RoutingStrategy.Weighted : RoutingStrategy.Failover);
+        init => _strategy = value;
+    }
 
     [Option(
         "Each endpoint's percentage of traffic with 'strategy: weighted'. Unlisted endpoints get none.",
@@ -118,6 +127,7 @@ internal sealed record TrafficRouterOptions : ITrafficRouterOptions, IValidatedO
     public RoutingMode Mode { get; init; } = RoutingMode.Dns;
 
     [Option("How long a client caches a DNS answer.", Min = "0s")]
+    [AlsoWritten("ttl")]
     [Decision(IsMain = true)]
     public SimDuration DnsTtl { get; init; } = 30.Seconds;
 
@@ -160,6 +170,11 @@ internal sealed record TrafficRouterOptions : ITrafficRouterOptions, IValidatedO
     /// <inheritdoc/>
     public IEnumerable<(string Key, string Message)> Validate()
     {
+        if (Target.Count == 0)
+        {
+            yield return ("target", "name at least one component");
+        }
+
         if (Order.Count == 0)
         {
             yield return ("order", "name at least one endpoint");
@@ -193,6 +208,8 @@ internal sealed record TrafficRouterOptions : ITrafficRouterOptions, IValidatedO
 /// <summary>Options for a router's health checks.</summary>
 internal sealed record HealthCheckOptions : IValidatedOptions
 {
+    private readonly SimDuration? _timeout;
+
     [Option("How often each replica is checked.", Min = "1ms")]
     [AlsoWritten("inter", "interval")]
     [Decision(IsMain = true)]
@@ -208,9 +225,16 @@ internal sealed record HealthCheckOptions : IValidatedOptions
     [Decision]
     public int HealthyAfter { get; init; } = 2;
 
-    [Option("The timeout of a check. It must not exceed 'every'.", Min = "1ms")]
+    [Option(
+        "The timeout of a check. It must not exceed 'every', which also limits the default.",
+        Min = "1ms"
+    )]
     [Decision]
-    public SimDuration Timeout { get; init; } = 2.Seconds;
+    public SimDuration Timeout
+    {
+        get => _timeout ?? (Every < 2.Seconds ? Every : 2.Seconds);
+        init => _timeout = value;
+    }
 
     [Option(
         "The percentage of successful checks that are wrongly counted as failures.",

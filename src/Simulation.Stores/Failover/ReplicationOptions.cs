@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Kernel.Options;
@@ -8,13 +9,14 @@ using Simulation.Stores.PrimaryBackup;
 namespace Simulation.Stores.Failover;
 
 /// <summary>The replication options of a store.</summary>
+[DefaultProperty(nameof(Mode))]
 internal record ReplicationOptions
 {
     [Option(
-        "The number of replicas including the primary, per shard if the store is sharded.",
+        "The number of replicas including the primary, per shard if the store is sharded. A count in 'replicas' sets it too.",
         Min = "1",
         SuggestedFor = "replicas",
-        Default = "the number of nodes"
+        Default = "the number of nodes, or 3 for several shards on more than five"
     )]
     [Decision("2", "3", "5", IsMain = true, IsOfProducts = true)]
     public int? Factor { get; init; }
@@ -31,7 +33,8 @@ internal record ReplicationOptions
     [Option(
         "How long the primary buffers writes before it ships them in async mode, sampled for each batch. "
             + "The standbys catch up with every batch. To keep them a fixed time behind, set "
-            + "primary-backup.shipping-delay."
+            + "primary-backup.shipping-delay. With remote standbys, and in aurora-global, it applies only to the other regions. "
+            + "Without a product, it implies 'mode: async'."
     )]
     public Distribution? Lag { get; init; }
 
@@ -49,9 +52,21 @@ internal record ReplicationOptions
 
     /// <summary>Applies these options to primary-backup settings.</summary>
     internal PrimaryBackupOptions ApplyTo(PrimaryBackupOptions own) =>
-        WithMode(own) with
+        (Lag, own) switch
         {
-            AckAcross = AckAcross,
+            ({ } lag, { Remote: { } remote }) => (this with { Lag = null }).ApplyTo(
+                own with
+                {
+                    Remote = remote with { Lag = lag },
+                }
+            ),
+            ({ } lag, { SharedStorage: true, Regions: { } regions }) => (this with { Lag = null }).ApplyTo(
+                own with
+                {
+                    Regions = regions with { Lag = lag },
+                }
+            ),
+            _ => WithMode(own) with { AckAcross = AckAcross },
         };
 
     /// <summary>Adds a note to the run if <see cref="Lag"/> looks as if it were meant as a fixed delay.</summary>
@@ -59,7 +74,7 @@ internal record ReplicationOptions
     {
         if (
             Lag is { IsConstant: true }
-            && own.ShippingDelay == SimDuration.Zero
+            && own is { ShippingDelay.Nanoseconds: 0, Remote: null, Regions: null }
             && WithMode(own).Mode == ReplicationMode.Async
         )
         {

@@ -72,6 +72,7 @@ internal sealed class Arbiter
         }
 
         var arbiter = new Arbiter(options);
+        store = store with { Nodes = [.. store.Nodes.Where(node => !options.MemberOn(node).IsRemote)] };
         Place home = options.DataNodes(store.Nodes)[0].Place;
         StoreDeployment members = store with
         {

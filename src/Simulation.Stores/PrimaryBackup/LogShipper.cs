@@ -20,7 +20,7 @@ internal sealed class LogShipper
     {
         (_self, _role) = (self, role);
         _lagTimer = self.Context.CreateTimer("shipping", ShipAfterDelay);
-        _regionTimer = self.Options.Regions is { IsSynchronous: false }
+        _regionTimer = self.Options.RegionLag is not null
             ? self.Context.CreateTimer("region-shipping", ShipToRegions)
             : null;
         _delayTimer = self.Options is { Mode: ReplicationMode.Async, ShippingDelay.Nanoseconds: > 0 }
@@ -92,7 +92,7 @@ internal sealed class LogShipper
 
         if (_regionTimer is { IsSet: false })
         {
-            _regionTimer.Set(new SimDuration(_self.Options.Regions!.Lag.Draw(_self.Context.Random)));
+            _regionTimer.Set(new SimDuration(_self.Options.RegionLag!.Draw(_self.Context.Random)));
         }
     }
 

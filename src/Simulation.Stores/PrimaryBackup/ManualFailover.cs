@@ -16,6 +16,7 @@ internal sealed class ManualFailover
     /// <summary>The local time of the current alert, or null if there is none.</summary>
     private SimTime? _alertedAt;
     private SimDuration _decision;
+    private bool _isReported;
 
     public ManualFailover(GroupMember self, PrimaryElection election)
     {
@@ -39,7 +40,7 @@ internal sealed class ManualFailover
         ReplicaStatus own = _election.CreateStatus();
         if (own.IsPrimary || own.Silence < timeout)
         {
-            _alertedAt = null;
+            (_alertedAt, _isReported) = (null, false);
             _timer.Set(own.IsPrimary ? timeout : timeout - own.Silence);
             return;
         }
@@ -48,6 +49,19 @@ internal sealed class ManualFailover
         {
             _election.Suspect();
             (_alertedAt, _decision) = (now, _election.DrawOperatorDecision());
+        }
+
+        // The decision about a remote standby explains an outage only if nothing else could end it.
+        if (
+            _self.Group.IsRemote(_self.Index)
+            && !_isReported
+            && now > _alertedAt
+            && !HasWorkingPrimary()
+            && IsBestStandby()
+        )
+        {
+            _isReported = true;
+            _election.ReportDecision(_decision);
         }
 
         SimDuration left = _decision - (now - _alertedAt.Value);
@@ -69,11 +83,17 @@ internal sealed class ManualFailover
             && _self.Group.ReachesMajority(index, epoch);
     }
 
-    private bool IsBestStandby() =>
-        PrimaryBackupReplica
-            .Standbys(_self.Group.Replicas)
-            .FirstOrDefault(standby =>
-                standby.Priority > 0 && standby.Status.Silence >= _self.Options.ElectionTimeout
-            )
-            ?.Status.Index == _self.Index;
+    /// <summary>A remote standby is the last resort, so it waits while another standby may still be elected.</summary>
+    private bool IsBestStandby()
+    {
+        bool isRemote = _self.Group.IsRemote(_self.Index);
+        PrimaryBackupReplica[] standbys = [.. PrimaryBackupReplica.Standbys(_self.Group.Replicas)];
+        return !(isRemote && standbys.Any(standby => standby is { IsRemote: false, IsFailingOver: true }))
+            && Array
+                .Find(standbys, standby =>
+                    (isRemote ? standby.IsRemote : standby.Priority > 0)
+                    && standby.Status.Silence >= _self.Options.ElectionTimeout
+                )
+                ?.Status.Index == _self.Index;
+    }
 }

@@ -26,6 +26,9 @@ internal sealed record MemberOptions : IValidatedOptions
     [Option("Whether the replicas serve reads as backups, with 'reads: any' or a caller's 'reads.from'.")]
     public bool Reads { get; init; } = true;
 
+    /// <summary>Whether the replicas are among <see cref="PrimaryBackupOptions.Remote"/>.</summary>
+    internal bool IsRemote { get; init; }
+
     /// <summary>The settings of a replica that no entry matches.</summary>
     internal static MemberOptions Default { get; } = new();
 

@@ -27,7 +27,10 @@ internal sealed class OperatorPromotion
 
     public OperatorPromotion(GroupMember self, PrimaryElection election)
     {
-        (_self, _election, _procedure) = (self, election, ProcedureOf(self.Options));
+        (_self, _election) = (self, election);
+        _procedure = self.Group.IsRemote(self.Index)
+            ? PromotionProcedure.Standalone
+            : ProcedureOf(self.Options);
         _timer = self.Context.CreateTimer("operator-promotion", Advance);
     }
 

@@ -34,8 +34,7 @@ internal static class PrimaryBackupChecks
         int witnesses = (shards is null ? own.Take(count) : own).Count(IsWitness);
         MemberOptions[] candidates =
         [
-            .. own.Where(node => !IsWitness(node))
-                .Select(node => MemberOptions.Find(options.Members, node.IsIn)),
+            .. own.Where(node => !IsWitness(node)).Select(node => options.MemberAt(node.IsIn)),
         ];
         int replicas = Math.Min(shards is null ? count - witnesses : count, candidates.Length);
         if (candidates.Length > 0 && candidates.All(member => member.Priority == 0))

@@ -53,7 +53,7 @@ internal sealed class PrimaryBackupGroup
             || options
                 is { Reads: ReadSource.Any }
                     and ({ Model.Order: not null } or { Mode: ReplicationMode.Sync });
-        _defersRegions = options.Regions is { IsSynchronous: false };
+        _defersRegions = options.RegionLag is not null;
     }
 
     /// <summary>The settings of each replica in <see cref="Replicas"/>.</summary>
@@ -182,6 +182,9 @@ internal sealed class PrimaryBackupGroup
     /// <summary>Returns whether the replica with an index is a copy on shared storage.</summary>
     public bool IsStorage(int index) => Storage?.Backups[0] <= index;
 
+    /// <inheritdoc cref="MemberOptions.IsRemote"/>
+    public bool IsRemote(int index) => index < Members.Count && Members[index].IsRemote;
+
     /// <summary>Creates a new primary's progress records for all other members, in index order.</summary>
     /// <param name="primary">The primary's index.</param>
     /// <param name="epoch">The primary's epoch.</param>
@@ -211,7 +214,12 @@ internal sealed class PrimaryBackupGroup
                             IsStorage = IsStorage(index),
                             IsInOtherRegion = Regions?.RegionOf(index) != Regions?.RegionOf(primary),
                             IsDeferred =
-                                _defersRegions && Regions!.RegionOf(index) != Regions.RegionOf(primary),
+                                _defersRegions
+                                && (
+                                    Regions is null
+                                        ? IsRemote(index) && !IsRemote(primary)
+                                        : Regions.RegionOf(index) != Regions.RegionOf(primary)
+                                ),
                         }
                 )
                 .Where(backup => backup.Index != primary),

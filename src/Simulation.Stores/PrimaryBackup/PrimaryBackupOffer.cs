@@ -45,7 +45,7 @@ internal static class PrimaryBackupOffer
         [
             .. topology
                 .Nodes.Where(node => !options.Witnesses.Any(node.IsIn))
-                .Select(node => MemberOptions.Find(options.Members, node.IsIn)),
+                .Select(node => options.MemberAt(node.IsIn)),
         ];
         int copies = Math.Clamp(members.Count(member => member.Acks), 1, Math.Max(1, topology.Replicas));
         bool isOnPrimary = options.ReadSourceOf(requested) == ReadFrom.Primary;

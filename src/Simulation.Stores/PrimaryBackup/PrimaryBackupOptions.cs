@@ -64,6 +64,12 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
     public RegionTierOptions? Regions { get; init; }
 
     [Option(
+        "Standbys that neither acknowledge nor vote, and that only an operator promotes. 'replication.lag' applies "
+            + "only to them. A product's 'promote' sets this for the standbys in other regions."
+    )]
+    public RemoteOptions? Remote { get; init; }
+
+    [Option(
         "Makes the primary refuse writes, but still serve reads, while too few backups are in contact, as Redis's "
             + "min-replicas-to-write does."
     )]
@@ -226,6 +232,9 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
             _ => null,
         };
 
+    /// <summary>The interval between the batches for the other regions, or null if they wait for none.</summary>
+    internal Distribution? RegionLag => Regions is { IsSynchronous: false } ? Regions.Lag : Remote?.Lag;
+
     /// <summary>Whether processes other than the replicas decide a failover.</summary>
     internal bool HasArbiter => Arbiter.By != ArbiterKind.Members;
 
@@ -293,7 +302,11 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
         };
 
     /// <summary>Returns the settings of the replica on a node.</summary>
-    internal MemberOptions MemberOn(Node node) => MemberOptions.Find(Members, node.IsIn);
+    internal MemberOptions MemberOn(Node node) => MemberAt(node.IsIn);
+
+    /// <summary>Returns the settings of a replica, given whether it is at a location.</summary>
+    internal MemberOptions MemberAt(Func<string, bool> isIn) =>
+        MemberOptions.Find(Remote is null ? Members : [.. Remote.Members, .. Members], isIn);
 
     /// <summary>Returns a value that is higher for a node that is preferred as the primary.</summary>
     internal (bool IsPreferred, int Priority) PreferenceOf(Node node) =>
@@ -347,6 +360,11 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
         if (Lag is not null && Mode != ReplicationMode.Async)
         {
             yield return ("lag", "'lag' requires 'mode: async'");
+        }
+
+        if (Remote is not null && (Regions is not null || SharedStorage))
+        {
+            yield return ("remote", "'remote' cannot be combined with 'regions' or 'shared-storage'");
         }
 
         if (HeartbeatInterval >= ElectionTimeout)

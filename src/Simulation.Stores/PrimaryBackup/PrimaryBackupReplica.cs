@@ -60,6 +60,9 @@ internal abstract class PrimaryBackupReplica(
 
     public int Priority => group.Members[index].Priority;
 
+    /// <inheritdoc cref="MemberOptions.IsRemote"/>
+    public bool IsRemote => group.IsRemote(index);
+
     /// <summary>The primary's side of replication, which is inactive on a backup.</summary>
     protected PrimaryRole PrimaryRole => _primaryRole;
 
@@ -112,7 +115,9 @@ internal abstract class PrimaryBackupReplica(
             CreateDrainTimer(_stop.OnDrainChanged);
         }
 
-        if (options.Promotion.Operator && !_member.IsStorage)
+        if (
+            IsRemote ? options.Remote!.Decision is not null : options.Promotion.Operator && !_member.IsStorage
+        )
         {
             _manualFailover = new ManualFailover(_member, _election);
             _manualFailover.Start();

@@ -90,6 +90,8 @@ internal abstract class PrimaryElection
     /// <summary>The duration of a step of a failover from which the report mentions it.</summary>
     private static SimDuration SlowStep => 5.Seconds;
 
+    private RemoteOptions? OwnRemote => Self.Group.IsRemote(Self.Index) ? Options.Remote : null;
+
     /// <summary>The same for the detection of a failure, which takes most of a quick failover.</summary>
     private static SimDuration SlowDetection => 500.Milliseconds;
 
@@ -182,7 +184,9 @@ internal abstract class PrimaryElection
             {
                 _ when takes is not null => DrawDelay(takes),
                 TermOrigin.Failover => DrawDelay(Options.Promotion.Takes),
-                TermOrigin.Operator => new SimDuration(Options.Promotion.Takes.Draw(Context.Random)),
+                TermOrigin.Operator => new SimDuration(
+                    (OwnRemote?.Takes ?? Options.Promotion.Takes).Draw(Context.Random)
+                ),
                 TermOrigin.Resume => new SimDuration(Options.ResumesAfter!.Draw(Context.Random)),
                 TermOrigin.Handover or TermOrigin.FailBack => new SimDuration(
                     Options.Handover.Takes.Draw(Context.Random)
@@ -335,9 +339,12 @@ internal abstract class PrimaryElection
 
     /// <summary>Draws the time from an alert to the operator's decision to fail over.</summary>
     public SimDuration DrawOperatorDecision() =>
-        ReportDecision(new SimDuration(Options.Promotion.Decision.Draw(Context.Random)));
+        OwnRemote?.Decision is { } remote
+            ? new(remote.Draw(Context.Random))
+            : ReportDecision(new SimDuration(Options.Promotion.Decision.Draw(Context.Random)));
 
-    private SimDuration ReportDecision(SimDuration delay)
+    /// <summary>Records that a failover waits for a decision, and returns its delay.</summary>
+    public SimDuration ReportDecision(SimDuration delay)
     {
         if (delay >= SlowStep)
         {

@@ -38,6 +38,7 @@ internal static class AmazonDatabases
             Kinds = StoreKeys.SqlKinds,
             Cpu = TypicalCpu.Postgres,
             KeyRules = StoreKeyRules.Sql,
+            RegionalSize = 2,
             Promotion = new("aws rds reboot-db-instance --force-failover"),
             Features = StoreFeatures.Postgres,
             Transactions = StoreTransactions.Amazon,
@@ -68,7 +69,7 @@ internal static class AmazonDatabases
                 RoutingGaps.Endpoint,
                 StoreGaps.PredicateLocks,
                 Conditional(
-                    "Read replicas, RDS Proxy, and the replacement of a lost instance.",
+                    "Read replicas in the same region, RDS Proxy, and the replacement of a lost instance.",
                     AmazonGaps.Replacement
                 ),
             ],
@@ -122,6 +123,7 @@ internal static class AmazonDatabases
             Kinds = StoreKeys.SqlKinds,
             Cpu = TypicalCpu.Postgres,
             Order = CommitOrders.Postgres,
+            RegionalSize = 3,
             KeyRules = StoreKeyRules.Sql,
             Promotion = new("aws rds failover-db-cluster"),
             Features = StoreFeatures.Postgres,

@@ -33,6 +33,7 @@ internal static class MongoDb
                 "MongoDB Manual, \"Replica Set Elections\", \"Self-Managed Replica Set Configuration\" and "
                 + "\"Default MongoDB Read Concerns/Write Concerns\"",
             Kinds = ["kv-store", "database"],
+            HasReplicaSets = true,
             Cpu = TypicalCpu.Mongo,
             Order = CommitOrders.MongoDb,
             KeyRules = StoreKeyRules.MongoDb,

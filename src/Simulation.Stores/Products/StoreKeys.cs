@@ -74,7 +74,9 @@ internal static class StoreKeys
 
     /// <summary>Returns the key that fixes the number of replicas, unless 'replicas' lists them.</summary>
     public static (string, string)[] FactorKey(this ProductValues values, int replicas) =>
-        values.IsSet("primary") ? [] : [("replication.factor", $"{replicas}")];
+        values.IsSet("primary") || values.IsSet("primary-backup.remote")
+            ? []
+            : [("replication.factor", $"{replicas}")];
 
     /// <summary>Returns the error for a number of replicas that the product does not offer, or nothing.</summary>
     public static IEnumerable<(string Key, string Message)> CheckReplicas(

@@ -1,9 +1,11 @@
+using System.ComponentModel;
 using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 
 namespace Simulation.Components.Services.Balancing;
 
 /// <summary>The load balancing options under <c>balance:</c>.</summary>
+[DefaultProperty(nameof(By))]
 internal sealed record BalancerOptions : IValidatedOptions
 {
     [Option(

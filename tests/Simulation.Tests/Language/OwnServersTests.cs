@@ -1,0 +1,139 @@
+using System.Text.Json;
+using Simulation.Testing;
+using static Simulation.Tests.Surveys.SurveyScenarios;
+
+namespace Simulation.Tests.Language;
+
+/// <summary>The files in <c>tests/data/sites</c> have their answers in <c>expect</c>, from their timers and prices.</summary>
+public sealed class OwnServersTests
+{
+    private const string Sites = """
+        name: sites
+        duration: 10s
+        topology: {regions: {east: {zones: [a, b]}, west: {zones: [a, c]}, internet: {}}}
+        workload: {target: web, clients: {internet: 4}, rate: 20/s}
+
+        """;
+
+    [Theory]
+    [InlineData("aws-backup")]
+    [InlineData("two-stacks")]
+    public void A_standby_site_takes_over(string name) => AssertPasses(name, "--seed=1");
+
+    [SlowTheory]
+    [InlineData("aws-cells")]
+    [InlineData("aws-pilot-light")]
+    [InlineData("azure-stamps")]
+    [InlineData("google-warm")]
+    [InlineData("keycloak")]
+    [InlineData("remote-standby")]
+    public void An_architecture_gives_its_answers(string name) => AssertPasses(name, "--seeds=2");
+
+    [SlowFact]
+    public void A_survey_waits_for_cold_servers()
+    {
+        JsonElement row = Rows(
+            File.ReadAllText(PathOf("aws-pilot-light")),
+            "--set=design=region-lost",
+            "--fault=region:east:lost"
+        )[1];
+
+        Assert.InRange(row.GetProperty("outage_ns").GetDouble() / 1e9, 200, 265);
+    }
+
+    [Theory]
+    [InlineData("{at: 10s, inject: crash, node: web-east-1}", "never cold-servers-started")]
+    [InlineData("{at: 10s, inject: region-outage, region: west}", "never cold-servers-started")]
+    [InlineData("{at: 10s, inject: region-outage, region: east}", "30s < rto < 75s")]
+    public void Only_the_loss_of_a_running_site_starts_cold_servers(string fault, string claim) =>
+        AssertHolds(
+            Sites.MustReplace("10s", "100s").MustReplace("target: web", "target: dns")
+                + $$"""
+                components:
+                  dns: {kind: traffic-router, order: [east, west], ttl: 5s}
+                  web: {kind: service, servers: {east: 2}, cold: {servers: {west: 2}, takes: 10s} }
+                faults: {{fault}}
+                expect: {{claim}}
+                """
+        );
+
+    /// <summary>A request needs 100 ms of a core, so one core serves half of the load.</summary>
+    [Theory]
+    [InlineData(1, "availability < 60%")]
+    [InlineData(8, "availability > 99%")]
+    public void A_tier_has_its_own_cores(int cores, string claim) =>
+        AssertHolds(
+            Sites
+                + $"components: {{web: {{kind: service, servers: {{east: 1}}, cores: {cores}, workers: 50, service-time: 100ms}}}}\n"
+                + $"expect: {claim}"
+        );
+
+    [Fact]
+    public void Only_the_servers_are_billed_and_at_their_own_prices() =>
+        AssertHolds(
+            Sites
+                + """
+                components:
+                  web: {kind: service, servers: {east: 2, west/a: 1}, node-hour: {east: $1, west/a: $73/month}, calls: [app]}
+                  app: {kind: service, runs-on: [web]}
+                expect: cost == $1533
+                """
+        );
+
+    [Theory]
+    [InlineData("servers: 2", "must say where")]
+    [InlineData("servers: {a: 1}", "east/a")]
+    [InlineData("servers: {north: 1}", "unknown region or zone")]
+    [InlineData("servers: {east: 0}", "at least one server")]
+    [InlineData("servers: {east: 2000000000000}", "exceed the limit")]
+    [InlineData("servers: [web1]", "needs a count")]
+    [InlineData("servers: {east: 1}, runs-on: [east]", "both place")]
+    [InlineData("servers: {east: 1}, cores: {west: 2}", "not a key of 'servers'")]
+    [InlineData("cores: 2", "requires 'servers'")]
+    [InlineData("servers: {east: 1}, cold: {servers: {west: 1}, takes: 1m}", "nothing starts")]
+    [InlineData(
+        "servers: {east: 1}, replicas: 2, cold: {servers: {west: 1}, takes: 1m}",
+        "remove 'replicas'"
+    )]
+    public void Servers_that_cannot_be_placed_are_refused(string keys, string message) =>
+        AssertRefused($"components: {{web: {{kind: service, {keys}}}}}", message);
+
+    [Fact]
+    public void A_server_that_the_product_leaves_idle_is_refused() =>
+        AssertRefused(
+            "components: {web: {product: rds-multi-az, servers: {east: 3, west: 1}}}",
+            "uses 2 of its 3"
+        );
+
+    [Fact]
+    public void A_router_does_not_split_writes_between_stores() =>
+        AssertRefused(
+            """
+            components:
+              web: {kind: traffic-router, target: [one, two], order: [east, west]}
+              one: {kind: service, servers: {east: 1}, calls: [db1]}
+              two: {kind: service, servers: {west: 1}, calls: [db2]}
+              db1: {kind: database}
+              db2: {kind: database}
+            """,
+            "different stores"
+        );
+
+    private static string PathOf(string name) => Repository.PathOf("tests", "data", "sites", name + ".yaml");
+
+    private static void AssertPasses(string name, string seeds) =>
+        AssertHolds(File.ReadAllText(PathOf(name)), seeds);
+
+    private static void AssertHolds(string scenario, string seeds = "--seed=1")
+    {
+        (int exit, string output, string error) = Simlab(scenario, "run", "-", seeds, "--no-report");
+        Assert.True(exit == 0, output + error);
+    }
+
+    private static void AssertRefused(string components, string message)
+    {
+        (int exit, _, string error) = Simlab(Sites + components, "validate", "-");
+        Assert.Equal(65, exit);
+        Assert.Contains(message, error);
+    }
+}
