@@ -31,7 +31,7 @@ internal sealed class OverviewFlag
         IsGiven(parsed, "--baseline") || printer.Format == OutputFormat.Json;
 
     /// <summary>Returns the sections to measure, or null for no table. A gate never starts a search.</summary>
-    /// <exception cref="Experiments.Invocation.CommandFailure">The option is given although there can be no table.</exception>
+    /// <exception cref="Experiments.Invocation.CommandFailure">It is given, but there is no table.</exception>
     public OverviewParts? Read(
         ParseResult parsed,
         ReportPrinter printer,

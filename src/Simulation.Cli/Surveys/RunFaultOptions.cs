@@ -26,7 +26,8 @@ internal sealed class RunFaultOptions
     {
         Description =
             "Repeat a row of 'simlab survey', such as store:slow or none, or with probe:WORKLOAD the test of "
-            + "guarantees in 'simlab compare'. It replaces the scenario's faults, duration and expectations, except for consistency checks.",
+            + "guarantees in 'simlab compare'. It replaces the scenario's faults, duration and "
+            + "expectations, except for consistency checks.",
         HelpName = "ID",
     };
     private readonly Option<string?> _alternatives = new("--alternatives")

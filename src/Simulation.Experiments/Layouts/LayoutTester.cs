@@ -220,7 +220,7 @@ internal sealed class LayoutTester(DesignRuns runs, SearchGoal goal)
         }
     }
 
-    /// <summary>Returns the outcome of a trial's last run, or of an earlier one that passed with a larger RPO.</summary>
+    /// <summary>Returns the outcome of a trial's last run, or of an earlier pass with a larger RPO.</summary>
     private TrialOutcome Settle(
         TrialChecker checker,
         DerivedOutcome<TrialRun> result,

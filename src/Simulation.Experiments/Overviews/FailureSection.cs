@@ -7,7 +7,7 @@ using Simulation.Scenarios.Loading;
 
 namespace Simulation.Experiments.Overviews;
 
-/// <summary>Builds the rows of the permanent loss of a node, zone, region or cloud. Each shows the worst place.</summary>
+/// <summary>Builds the rows of the loss of a node, zone, region or cloud. Each shows the worst place.</summary>
 internal sealed class FailureSection(OverviewDesigns designs, IReadOnlyList<DesignSurvey> surveys)
 {
     private const int NamesMax = 2;

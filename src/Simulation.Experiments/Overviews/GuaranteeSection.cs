@@ -9,7 +9,7 @@ using Simulation.Scenarios.Running;
 
 namespace Simulation.Experiments.Overviews;
 
-/// <summary>Builds the rows of the guarantees, from the probes and from the isolation levels that a file checks.</summary>
+/// <summary>Builds the rows of the guarantees, from the probes and from the checked isolation levels.</summary>
 internal sealed class GuaranteeSection(OverviewDesigns designs)
 {
     /// <summary>One seed misses a rare violation in about a quarter of the designs that have it.</summary>

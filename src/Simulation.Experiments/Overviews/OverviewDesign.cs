@@ -42,7 +42,7 @@ internal sealed record OverviewDesigns(
     public ComparedDesign[] Compared =>
         [.. All.Select(design => new ComparedDesign(design.Label, design.Runs))];
 
-    /// <summary>Measures the designs of each file together, and returns the results in the order of the columns.</summary>
+    /// <summary>Measures the designs of each file together, and returns a result for each column.</summary>
     public T[] Measure<T>(Func<ScenarioSource, OverviewDesign[], IEnumerable<T>> measure) =>
         [
             .. All.GroupBy(

@@ -9,7 +9,7 @@ namespace Simulation.Experiments.Surveys;
 
 /// <summary>The period whose writes a fault destroyed in one run. It chooses the next start of that fault.</summary>
 /// <param name="Rpo">The length of the period.</param>
-/// <param name="TouchesStart">Whether it reaches into the warm-up or the first half of the load before the fault.</param>
+/// <param name="TouchesStart">Whether it reaches into the warm-up or the first half of the load so far.</param>
 /// <param name="LastSurvivor">The time of the newest write before the period, or null if there is none.</param>
 internal sealed record LostPeriod(SimDuration Rpo, bool TouchesStart, SimDuration? LastSurvivor)
 {

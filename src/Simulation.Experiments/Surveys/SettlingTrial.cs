@@ -178,7 +178,7 @@ internal sealed class SettlingTrial
         (effect.Outage is { } outage && (!outage.HasEnded || outage.Time > Watch.Scale(5, 6)))
         || (Fault.IsPermanent && effect.ClientRecovery is { IsComplete: false });
 
-    /// <summary>Returns whether a workload lacks a component that the fault, or the loss of a place in it, ends.</summary>
+    /// <summary>Returns whether a workload lacks a component that the fault or a part of it ends.</summary>
     private bool IsPermanent(int workload) =>
         _longest.Seen.Workloads[workload].Outage is { HasEnded: false }
         && (

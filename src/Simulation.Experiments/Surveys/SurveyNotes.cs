@@ -81,7 +81,8 @@ internal static class SurveyNotes
 
         if (run.HiddenFor is { } expiry)
         {
-            yield return $"cached entries can hide errors for {SettledTime.Format(expiry)}; raise --fault-for to see them";
+            yield return $"cached entries can hide errors for {SettledTime.Format(expiry)}; "
+                + "raise --fault-for to see them";
         }
     }
 

@@ -71,7 +71,7 @@ internal static class EvidentValues
             ? only.Key
             : null;
 
-    /// <summary>Prefixes the numbers in a fault's <c>shards</c> with their component, if only one is possible.</summary>
+    /// <summary>Prefixes the numbers in a fault's <c>shards</c> with the only possible component.</summary>
     public static YamlMap WithShardOwners(YamlMap root)
     {
         string[] sharded =

@@ -28,7 +28,7 @@ internal sealed record OptionProperty
     public string Key { get; internal init; }
 
     /// <summary>The other spellings of <see cref="Key"/> that a scenario may use.</summary>
-    internal IReadOnlyList<string> OtherKeys { get; }
+    internal IReadOnlyList<string> OtherKeys { get; private init; }
 
     /// <summary>The property that takes the value.</summary>
     public PropertyInfo Property { get; }
@@ -117,6 +117,13 @@ internal sealed record OptionProperty
             );
         }
 
-        return properties;
+        // A derived record may have its own option with the name that another one accepts.
+        string[] keys = [.. properties.Select(one => one.Key)];
+        return properties.ConvertAll(one =>
+            one with
+            {
+                OtherKeys = [.. one.OtherKeys.Except(keys, StringComparer.Ordinal)],
+            }
+        );
     }
 }

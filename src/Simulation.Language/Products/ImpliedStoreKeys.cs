@@ -113,7 +113,8 @@ internal sealed class ImpliedStoreKeys(KindCatalog kinds, ProblemList problems)
                 ProblemCode.Ambiguous,
                 count.Span,
                 $"'replicas: {count.Text}' may count all servers, or only the standbys",
-                $"write 'replication: {{factor: {count.Text}}}' for all, or 'factor: {more}' for the standbys and a primary"
+                $"write 'replication: {{factor: {count.Text}}}' for all, "
+                    + $"or 'factor: {more}' for the standbys and a primary"
             );
             return component.Without(Replicas);
         }

@@ -5,7 +5,7 @@ using Simulation.Language.Yaml;
 
 namespace Simulation.Language.Products;
 
-/// <summary>Keeps a product's own failover in the primary's region, and leaves the other regions to an operator.</summary>
+/// <summary>Keeps a product's own failover in the primary's region, and leaves the others to an operator.</summary>
 internal static class RemoteStandbys
 {
     private const string Protocol = "primary-backup";
@@ -23,7 +23,7 @@ internal static class RemoteStandbys
         $"{Protocol}.remote",
     ];
 
-    /// <summary>Returns the component with <c>primary-backup.remote</c>, if it has standbys at home and elsewhere.</summary>
+    /// <summary>Adds <c>primary-backup.remote</c> if a component has standbys at home and elsewhere.</summary>
     /// <param name="hasOperator">Whether the file's <c>promote</c> has a <c>decision</c>.</param>
     public static YamlMap Add(YamlMap component, NamedProduct product, bool hasOperator, ProblemList problems)
     {
@@ -90,9 +90,11 @@ internal static class RemoteStandbys
             : component;
     }
 
+    /// <summary>Such a store has its own rules for other regions, or cannot keep its arbiter in one.</summary>
     private static bool HasTiers(YamlMap component, NamedProduct product) =>
         component.WithDefaults(product.KeysFor(component))[Protocol] is not YamlMap section
-        || (section["regions"] ?? section["shared-storage"]) is not null;
+        || (section["regions"] ?? section["shared-storage"]) is not null
+        || section.Options().Text("arbiter.location") == "primaries";
 
     private static YamlMap WithRemoteOperator(YamlMap section)
     {

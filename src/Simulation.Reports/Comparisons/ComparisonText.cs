@@ -121,7 +121,8 @@ internal static class ComparisonText
                 .ToList()
             where found.Count > 0
             select $"Start-up, such as the first election, dominates {measure.Measure.Name} of {measure.Workload} "
-                + $"in {found.Count} of {runs.Length} runs. To exclude it, set 'warmup: {found.Max(one => one.Warmup)}'.";
+                + $"in {found.Count} of {runs.Length} runs. "
+                + $"To exclude it, set 'warmup: {found.Max(one => one.Warmup)}'.";
     }
 
     /// <summary>Formats the smaller p-value of the rank test and the paired test.</summary>

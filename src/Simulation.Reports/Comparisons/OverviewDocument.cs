@@ -9,7 +9,7 @@ namespace Simulation.Reports.Comparisons;
 /// <param name="isVerbose">Whether the terminal also shows the details and the commands.</param>
 internal sealed class OverviewDocument(OverviewTable overview, bool isVerbose)
 {
-    /// <summary>The widths of the terminal's columns. They are fixed, because it prints each section when it ends.</summary>
+    /// <summary>The widths of the terminal's columns. Each section is printed before the next is known.</summary>
     private const int LabelWidth = 27;
     private const int CellWidth = 15;
     private const int Gap = 2;

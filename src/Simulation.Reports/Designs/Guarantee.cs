@@ -57,6 +57,9 @@ internal sealed record Guarantee(GuaranteeState State, int Breaches, bool? IsPro
 
     public static string LabelOf(string model) => Usual.GetValueOrDefault(model, model);
 
+    /// <summary>Returns a label that leaves room for the columns of a run's results.</summary>
+    public static string ShortLabelOf(string model) => model == Linearizable ? model : LabelOf(model);
+
     /// <summary>Returns the outcome of a model, or null if no run checked it.</summary>
     /// <param name="tallies">The workload's tallies of all models in all runs.</param>
     public static Guarantee? Of(string model, IReadOnlyList<GuaranteeTally> tallies, ReachedStores stores)
@@ -80,7 +83,7 @@ internal sealed record Guarantee(GuaranteeState State, int Breaches, bool? IsPro
     public static bool Breaks(GuaranteeTally tally, string model) =>
         tally.Judgement == Judgement.Failed && Implies(model, tally.Model);
 
-    /// <summary>Returns whether a model implies another. A name that is not in the catalogue implies only itself.</summary>
+    /// <summary>Returns whether a model implies another. An unknown name implies only itself.</summary>
     public static bool Implies(string stronger, string weaker) =>
         stronger == weaker
         || (

@@ -38,7 +38,7 @@ internal sealed class GuaranteeRows
     public bool HasOneModel => _models.Length == 1;
 
     /// <summary>Returns a row for each guarantee on which the designs differ, or else one for each outcome.</summary>
-    /// <param name="isBrief">Whether to leave out a less usual model that repeats the outcomes of an earlier row.</param>
+    /// <param name="isBrief">Whether to leave out a less usual model that repeats an earlier row.</param>
     public MetricRow[] Select(bool isBrief)
     {
         (string Model, Guarantee?[] Designs)[] differing = Array.FindAll(_models, one =>
@@ -65,7 +65,7 @@ internal sealed class GuaranteeRows
             ];
     }
 
-    /// <summary>Names the strongest models that held and the weakest that broke, from which the others follow.</summary>
+    /// <summary>Names the strongest models that held and the weakest that broke. The others follow.</summary>
     private IEnumerable<MetricRow> Shared()
     {
         foreach (var same in _models.GroupBy(one => one.Designs[0]!.State).OrderBy(one => one.Key))
@@ -111,7 +111,7 @@ internal sealed class GuaranteeRows
 
     private MetricRow RowOf(string[] models, Guarantee?[] outcomes) =>
         new(
-            _prefix + string.Join(", ", models.Select(Guarantee.LabelOf)),
+            _prefix + string.Join(", ", models.Select(Guarantee.ShortLabelOf)),
             [.. outcomes.Select(one => one?.Cell ?? new Cell(Figures.Nothing))]
         )
         {

@@ -157,7 +157,8 @@ internal static class YearlySection
             select row.Prefix
                 + (
                     row.Figures.Unsettled is [_, ..] open
-                        ? $"the outage of {Names([.. open], NamesShown / 2)} outlasts its run, and decides the verdict. "
+                        ? $"the outage of {Names([.. open], NamesShown / 2)} outlasts its run, "
+                            + "and decides the verdict. "
                             + "Raise --fault-for, or lower the load."
                     : row.Figures.HasOpenPairs
                         ? "overlaps that were not simulated decide the verdict. Raise 'availability.pairs' to "

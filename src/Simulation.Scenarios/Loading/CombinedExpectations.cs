@@ -4,7 +4,7 @@ using Simulation.Measurement.Expressions;
 
 namespace Simulation.Scenarios.Loading;
 
-/// <summary>Splits <c>20s &lt; rto &lt; 65s</c>, and comparisons that <c>and</c> joins, into single expectations.</summary>
+/// <summary>Splits <c>20s &lt; rto &lt; 65s</c>, and comparisons that <c>and</c> joins.</summary>
 internal static class CombinedExpectations
 {
     public static YamlMap Split(YamlMap root) =>

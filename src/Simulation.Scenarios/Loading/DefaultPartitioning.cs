@@ -102,7 +102,7 @@ internal static class DefaultPartitioning
         }
     }
 
-    /// <summary>Returns three for several shards on many nodes, unless other keys decide where the replicas are.</summary>
+    /// <summary>Returns three for several shards on many nodes, unless other keys place the replicas.</summary>
     private static int? UsualFactorOf(YamlMap component, YamlMap scenario, BindContext context)
     {
         if (component.Options().Text("kind") != "database" || component.Options().Count("shards") is not > 1)

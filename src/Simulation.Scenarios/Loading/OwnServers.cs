@@ -8,7 +8,7 @@ using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
 
-/// <summary>Replaces the <c>servers</c> of components with named nodes in the topology, and with <c>runs-on</c>.</summary>
+/// <summary>Replaces the <c>servers</c> of components with named nodes and <c>runs-on</c>.</summary>
 internal sealed class OwnServers
 {
     public const string Key = "servers";
@@ -35,7 +35,8 @@ internal sealed class OwnServers
         new(StringComparer.Ordinal)
         {
             [Key] =
-                "Gives the component nodes of its own: a count, or counts by region or zone. An alternative to 'runs-on'.",
+                "Gives the component nodes of its own: a count, or counts by region or zone. "
+                + "An alternative to 'runs-on'.",
             ["cores"] = "The CPU cores of each of 'servers': one value, or a map with the same keys.",
             ["node-hour"] = "The hourly price of each of 'servers': one value, or a map with the same keys.",
         };

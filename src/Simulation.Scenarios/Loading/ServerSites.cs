@@ -38,7 +38,7 @@ internal sealed class ServerSites(YamlMap regions, YamlNode? workloads, ProblemL
         return Regions is [var only] ? only : null;
     }
 
-    /// <summary>Returns the site with a name, or reports why there is none. A region hides zones with its name.</summary>
+    /// <summary>Returns a site, or reports why there is none. A region hides the zones with its name.</summary>
     public ServerSite? Find(YamlScalar name)
     {
         ServerSite[] all = [.. regions.Entries.Select(SiteOf)];

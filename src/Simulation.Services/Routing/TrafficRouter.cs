@@ -66,7 +66,7 @@ internal sealed class TrafficRouterDefinition : ModelDefinition<TrafficRouterOpt
         TrafficRouterOptions options,
         KvFunction function,
         Func<string, KvFunction, bool> dependencySupports
-    ) => options.Target.All(name => dependencySupports(name, function));
+    ) => options.Target.DefaultIfEmpty("").All(name => dependencySupports(name, function));
 
     public override IReadOnlyList<string> Dependencies(TrafficRouterOptions options) => options.Target;
 

@@ -69,7 +69,7 @@ internal sealed record TrafficRouterOptions : ITrafficRouterOptions, IValidatedO
         Names = NameKind.Component,
         Evident = ComponentPart.Front
     )]
-    public required IReadOnlyList<string> Target { get; init; }
+    public required IReadOnlyList<string> Target { get; init; } = [];
 
     [Option(
         "The endpoints in priority order. Each is a node, zone, region or cloud, and consists of the "

@@ -1,4 +1,3 @@
-using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Options;
@@ -11,7 +10,8 @@ namespace Simulation.Services.Scaling;
 internal sealed record ColdOptions
 {
     [Option(
-        "The number of servers in each region or zone, in addition to the service's own 'servers'. They are not billed."
+        "The number of servers in each region or zone, in addition to the service's own 'servers'. They are not billed.",
+        Min = "0"
     )]
     public IReadOnlyList<KeyValuePair<string, int>> Servers { get; init; } = [];
 
@@ -26,7 +26,7 @@ internal sealed record ColdOptions
     public required Distribution Takes { get; init; }
 }
 
-/// <summary>Starts the cold replicas of a service once, when a router finds a site of its running ones unhealthy.</summary>
+/// <summary>Starts a service's cold replicas when a router first finds a site of the others unhealthy.</summary>
 internal sealed class ColdServers(ColdOptions options, ReplicaSet set) : Process, IFailsOver
 {
     public const string StartedEvent = "cold-servers-started";

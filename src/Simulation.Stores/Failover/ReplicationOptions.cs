@@ -13,7 +13,8 @@ namespace Simulation.Stores.Failover;
 internal record ReplicationOptions
 {
     [Option(
-        "The number of replicas including the primary, per shard if the store is sharded. A count in 'replicas' sets it too.",
+        "The number of replicas including the primary, per shard if the store is sharded. "
+            + "A count in 'replicas' sets it too.",
         Min = "1",
         SuggestedFor = "replicas",
         Default = "the number of nodes, or 3 for several shards on more than five"
@@ -33,7 +34,8 @@ internal record ReplicationOptions
     [Option(
         "How long the primary buffers writes before it ships them in async mode, sampled for each batch. "
             + "The standbys catch up with every batch. To keep them a fixed time behind, set "
-            + "primary-backup.shipping-delay. With remote standbys, and in aurora-global, it applies only to the other regions. "
+            + "primary-backup.shipping-delay. With remote standbys, and in aurora-global, it applies only "
+            + "to the other regions. "
             + "Without a product, it implies 'mode: async'."
     )]
     public Distribution? Lag { get; init; }

@@ -362,9 +362,15 @@ internal sealed record PrimaryBackupOptions : IValidatedOptions
             yield return ("lag", "'lag' requires 'mode: async'");
         }
 
-        if (Remote is not null && (Regions is not null || SharedStorage))
+        if (
+            Remote is not null
+            && (Regions is not null || SharedStorage || Arbiter.Location == ArbiterLocation.Primaries)
+        )
         {
-            yield return ("remote", "'remote' cannot be combined with 'regions' or 'shared-storage'");
+            yield return (
+                "remote",
+                "'remote' cannot be combined with 'regions', 'shared-storage' or an arbiter on the primaries"
+            );
         }
 
         if (HeartbeatInterval >= ElectionTimeout)

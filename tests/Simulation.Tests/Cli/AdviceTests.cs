@@ -126,7 +126,10 @@ public sealed class AdviceTests : IDisposable
     [SlowTheory, Landing]
     [InlineData("late-promotion", false)]
     [InlineData("no-promotion", true)]
-    public void A_survey_says_never_only_if_the_outage_did_not_end(string name, bool isEndless) =>
+    public void A_survey_names_a_single_point_of_failure_only_if_the_outage_did_not_end(
+        string name,
+        bool isEndless
+    ) =>
         Assert.Equal(
             isEndless,
             InProcessCli
@@ -139,6 +142,6 @@ public sealed class AdviceTests : IDisposable
                     "--out",
                     _site.PathOf("results")
                 )
-                .Output.Contains("never", StringComparison.Ordinal)
+                .Output.Contains("Single points of failure", StringComparison.Ordinal)
         );
 }

@@ -5,7 +5,7 @@ using static Simulation.Tests.Surveys.SurveyScenarios;
 
 namespace Simulation.Tests.Cli;
 
-/// <summary>Compares the table of <c>simlab compare</c> with arithmetic, with definitions and with other commands.</summary>
+/// <summary>Compares the table of <c>simlab compare</c> with arithmetic, definitions and other commands.</summary>
 public sealed class CompareTableTests
 {
     private const string Service = """

@@ -35,7 +35,7 @@ public sealed class InterruptedSearchTests
     {
         (int exit, string output, _) = InProcessCli.Run(
             Scenario,
-            shell => Interrupting(shell, loadsBeforeInterrupt: 4),
+            shell => Interrupting(shell, loadsBeforeInterrupt: 3),
             ["survey", "-", "--jobs", "1", "--fail-on", "errors > 10%", "-o", "json"]
         );
 

@@ -70,8 +70,6 @@ public sealed class ReplicaMessageTests
         Assert.Empty(ProblemsOf(component));
 
     [Theory]
-    [InlineData("database, replicas: 3", "replication: {factor: 3}")]
-    [InlineData("kv-store, protocol: raft, replicas: 3", "replication: {factor: 3}")]
     [InlineData("database, replication: {replicas: 3}", "factor: 3")]
     public void A_count_of_replicas_suggests_the_factor_and_defines_it(string component, string form) =>
         Assert.StartsWith(

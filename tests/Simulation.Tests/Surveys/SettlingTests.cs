@@ -233,7 +233,10 @@ public sealed class SettlingTests
     public void A_layout_may_take_minutes_to_catch_up() =>
         Assert.Equal(
             "4",
-            $"{LayoutsOf("backlog-deadline", "node")[0].GetProperty("changes").GetProperty("components.worker.members")}"
+            LayoutsOf("backlog-deadline", "node")[0]
+                .GetProperty("changes")
+                .GetProperty("components.worker.members")
+                .ToString()
         );
 
     private static string FileOf(string name) =>

@@ -1,5 +1,5 @@
 scenario: v2
-name: My Sample
+name: My/Sample
 seed: 7
 duration: 60s
 warmup: 2s

@@ -26,7 +26,7 @@ workload:
     mix: {read: 60%, write: 40%}
     timeout: 1s
 
-faults: {inject: partition}
+faults: {cut: partition}
 
 check:
   - history: shoppers

@@ -46,7 +46,7 @@ expect:
     during: cut
   - that: history shoppers is linearizable
   - that: converged in 5s
-  - that: lost_writes = 0
+  - that: lost_writes => 0
   - that: latency < 50ms
   - that: p99(lost_writes) == 0
   - that: lost_writes == 0 please

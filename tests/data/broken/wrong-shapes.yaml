@@ -26,7 +26,7 @@ workload:
     clients: [6]
     target: store
     rate: 100/s
-    keys: 20
+    keys: [20]
     mix: {read: 60%, write: 40%}
     timeout: 1s
 

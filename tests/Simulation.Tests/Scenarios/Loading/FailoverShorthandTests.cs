@@ -10,6 +10,15 @@ public sealed class FailoverShorthandTests
 
     private static readonly string[] TwoTiers = ["product: aurora-global", "product: cosmos-db"];
 
+    private static readonly string[] WithoutRemoteStandbys =
+    [
+        "product: rds-multi-az-cluster",
+        "product: aurora",
+        "product: mongodb, shards: 2",
+        "product: redis-cluster",
+        "kind: database, replication: {mode: async}",
+    ];
+
     public static TheoryData<string> Stores =>
         [
             "product: patroni",
@@ -38,9 +47,9 @@ public sealed class FailoverShorthandTests
             ("", ""),
             (
                 Operator,
-                hasTwoTiers
-                    ? "regions: {decision: 15s, takes: 10s}"
-                    : "promotion: {operator: true, decision: 15s, takes: 10s}"
+                hasTwoTiers ? "regions: {decision: 15s, takes: 10s}"
+                : !WithoutRemoteStandbys.Contains(store) ? "remote: {at: us, decision: 15s, takes: 10s}"
+                : "promotion: {operator: true, decision: 15s, takes: 10s}"
             ),
             (
                 "promote: {policy: manual}",
@@ -89,7 +98,10 @@ public sealed class FailoverShorthandTests
         "product: patroni, primary: us, promote: {quorum: [us]}",
         "list their locations in 'replicas'"
     )]
-    [InlineData("product: mongodb, primary: us, promote: {decision: 1m}", "requires 'policy: manual'")]
+    [InlineData(
+        "product: mongodb, primary: us, promote: {policy: auto, decision: 1m}",
+        "requires 'policy: manual'"
+    )]
     [InlineData("product: mongodb, promote: {takes: 5}", "'takes' needs a unit")]
     [InlineData("product: mongodb, primary: mars", "unknown region, zone, cloud or node 'mars'")]
     [InlineData("product: patroni, primary: us, primary-backup: {primary: us}", "the same setting")]

@@ -1,6 +1,6 @@
 using static Simulation.Tests.Surveys.SurveyScenarios;
 
-namespace Simulation.Tests.Language;
+namespace Simulation.Tests.Scenarios;
 
 /// <summary>A short form must resolve to the same scenario as the long form that the manual gives for it.</summary>
 public sealed class ShortFormTests

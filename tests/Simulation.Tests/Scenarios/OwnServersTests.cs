@@ -2,9 +2,9 @@ using System.Text.Json;
 using Simulation.Testing;
 using static Simulation.Tests.Surveys.SurveyScenarios;
 
-namespace Simulation.Tests.Language;
+namespace Simulation.Tests.Scenarios;
 
-/// <summary>The files in <c>tests/data/sites</c> have their answers in <c>expect</c>, from their timers and prices.</summary>
+/// <summary>The files in <c>tests/data/sites</c> expect what their timers and prices imply.</summary>
 public sealed class OwnServersTests
 {
     private const string Sites = """
@@ -64,7 +64,8 @@ public sealed class OwnServersTests
     public void A_tier_has_its_own_cores(int cores, string claim) =>
         AssertHolds(
             Sites
-                + $"components: {{web: {{kind: service, servers: {{east: 1}}, cores: {cores}, workers: 50, service-time: 100ms}}}}\n"
+                + $"components: {{web: {{kind: service, servers: {{east: 1}}, cores: {cores}, "
+                + "workers: 50, service-time: 100ms}}\n"
                 + $"expect: {claim}"
         );
 
@@ -74,7 +75,11 @@ public sealed class OwnServersTests
             Sites
                 + """
                 components:
-                  web: {kind: service, servers: {east: 2, west/a: 1}, node-hour: {east: $1, west/a: $73/month}, calls: [app]}
+                  web:
+                    kind: service
+                    servers: {east: 2, west/a: 1}
+                    node-hour: {east: $1, west/a: $73/month}
+                    calls: [app]
                   app: {kind: service, runs-on: [web]}
                 expect: cost == $1533
                 """
