@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../src/Simulation.Scenarios/Schema/scenario.v1.schema.json
 scenario: v1
 name: consistency-under-partition
-title: "Raft, quorum, primary-backup and multi-leader replication: what does a network partition cost each?"
+title: "What does a partition cost four protocols?"
 description: >
   A key-value store has three replicas in Europe and two in the US. The link between the regions is down for 20 s.
   Each of the four protocols keeps five copies, and gets the same workload and the same partition. The quorum store

@@ -143,7 +143,7 @@ internal sealed class CompareCommand : Command
     private ExitCode Run(ParseResult parsed)
     {
         List<ComparedInput> inputs = ReadInputs(parsed);
-        CheckOptions(parsed, inputs);
+        CompareChecks.CheckOptions(parsed, _shell, inputs);
         SeedChoice? requested = _seeds.Read(parsed);
         BatchRunner runner = _batch.Start(parsed, _shell, parsed.GetValue(_quiet));
         ScenarioInput reader = new(_shell);
@@ -206,7 +206,7 @@ internal sealed class CompareCommand : Command
         }
 
         inputs = [.. inputs.Select((input, index) => input with { Runs = sampler.RunsOf(index) })];
-        RequireRuns(inputs);
+        CompareChecks.RequireRuns(_shell, inputs);
         ReportPrinter printer = _output.Read(parsed, _shell);
         string? by = parsed.GetValue(_byKey) ?? (files is [{ VariedKeys: [var only] }] ? only : null);
         bool hasSeveral = files is not [{ VariedKeys: [] }];
@@ -288,7 +288,7 @@ internal sealed class CompareCommand : Command
                 inputs[file.Index] = inputs[file.Index] with { Runs = runs };
             }
 
-            RequireRuns(inputs);
+            CompareChecks.RequireRuns(_shell, inputs);
             set = SetOf(parsed, inputs, by);
             checks =
                 selection.Rules.Count == 0
@@ -309,17 +309,6 @@ internal sealed class CompareCommand : Command
         return Report(parsed, inputs, built, set, checks, sampler.Shortfall);
     }
 
-    private void RequireRuns(List<ComparedInput> inputs)
-    {
-        if (inputs.Exists(input => !input.IsStored && input.Runs.Count == 0))
-        {
-            throw new CommandFailure(
-                _shell.Stop.Exit,
-                $"{_shell.Stop.Reason} before all designs finished one seed, so there is nothing to compare"
-            );
-        }
-    }
-
     /// <summary>Reads the stored results among the arguments.</summary>
     private List<ComparedInput> ReadInputs(ParseResult parsed) =>
         [
@@ -327,53 +316,6 @@ internal sealed class CompareCommand : Command
                 .GetValue(_inputs)!
                 .Select(name => StoredRuns.ReadCompared(parsed.GetValue(_outFolder)!, name)),
         ];
-
-    /// <summary>Rejects the options that have no effect on these kinds of input.</summary>
-    private void CheckOptions(ParseResult parsed, List<ComparedInput> inputs)
-    {
-        if (parsed.GetValue(_failOn) is [])
-        {
-            IgnoredOptions.Reject(parsed, "needs --fail-on", "--quiet", "--max-seeds");
-        }
-
-        if (parsed.GetValue(_byKey) == WorldSampler.WorldKey)
-        {
-            IgnoredOptions.Reject(parsed, "does not apply to real systems", "--max-seeds");
-        }
-
-        if (inputs.Count > 1)
-        {
-            IgnoredOptions.Reject(parsed, "applies to a single scenario file or stored result", "--by");
-        }
-
-        if (inputs.Find(input => input.IsStored) is not { } stored)
-        {
-            IgnoredOptions.Warn(parsed, _shell, "because no stored result is read", "--out");
-            return;
-        }
-
-        IgnoredOptions.Reject(
-            parsed,
-            $"does not apply to the stored result {stored.Name}, whose seeds are fixed; record it with "
-                + "'simlab run FILE --seeds N', or compare scenario files",
-            "--seeds",
-            "--max-seeds"
-        );
-        if (inputs.TrueForAll(input => input.IsStored))
-        {
-            string[] fileOptions =
-            [
-                "--set",
-                "--params",
-                "--extension",
-                "--on",
-                "--allow-remote",
-                "--skip-impossible",
-            ];
-            IgnoredOptions.Reject(parsed, "applies to scenario files, not to stored results", fileOptions);
-            IgnoredOptions.Warn(parsed, _shell, "because nothing is run", "--yes", "--jobs", "--time-limit");
-        }
-    }
 
     private ScenarioFile Load(ParseResult parsed, ScenarioInput reader, int index, string path, bool isReal)
     {

@@ -33,31 +33,7 @@ internal sealed class OverviewPrinter(Shell shell, ParseResult parsed, ReportPri
     )
     {
         OverviewDesigns designs = builder.DesignsOf(inputs);
-        ComparedDesign[] compared = designs.Compared;
-        Block?[] introduction =
-        [
-            SystemLines.Of([.. files.SelectMany(file => file.Describe(isNamed: files.Count > 1))]) with
-            {
-                TitleIn = Formats.None,
-            },
-            new LabelledLines(
-                compared.Length > ChangedDesignsMax
-                    ? []
-                    :
-                    [
-                        .. LabelledLine.Under(
-                            "Changes",
-                            compared
-                                .Skip(1)
-                                .Select(design =>
-                                    ComparisonDocument.DescribeChanges(
-                                        DesignDifference.Of(design, compared[0])
-                                    )
-                                )
-                        ),
-                    ]
-            ),
-        ];
+        Block?[] introduction = IntroductionOf(files, designs.Compared);
         bool hasPage = printer.HtmlFile is not null || printer.Format == OutputFormat.Html;
         OverviewTable overview = builder.Build(designs, hasPage, soFar =>
             PrintLastSection(soFar, introduction)
@@ -104,6 +80,31 @@ internal sealed class OverviewPrinter(Shell shell, ParseResult parsed, ReportPri
         );
         return isPartial;
     }
+
+    private static Block?[] IntroductionOf(IReadOnlyList<ScenarioFile> files, ComparedDesign[] compared) =>
+        [
+            SystemLines.Of([.. files.SelectMany(file => file.Describe(isNamed: files.Count > 1))]) with
+            {
+                TitleIn = Formats.None,
+            },
+            new LabelledLines(
+                compared.Length > ChangedDesignsMax
+                    ? []
+                    :
+                    [
+                        .. LabelledLine.Under(
+                            "Changes",
+                            compared
+                                .Skip(1)
+                                .Select(design =>
+                                    ComparisonDocument.DescribeChanges(
+                                        DesignDifference.Of(design, compared[0])
+                                    )
+                                )
+                        ),
+                    ]
+            ),
+        ];
 
     private IEnumerable<(string Label, string Command)> CommandsFor(
         IReadOnlyList<ScenarioFile> files,

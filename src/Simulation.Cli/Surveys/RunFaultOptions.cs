@@ -100,20 +100,7 @@ internal sealed class RunFaultOptions
                 SingleFault.None,
             ];
             known.AddRange(faults.Select(fault => fault.Id).Except(known, StringComparer.Ordinal).ToList());
-            SingleFault[] rows =
-            [
-                .. faults,
-                .. PlaceFaults.OfEachNode(plan.Cell, census),
-                .. from fault in faults
-                where fault.Node is not null
-                from replica in census.Of(fault.Component!)!
-                let moved = fault.MovedTo(replica.Node)
-                select moved with
-                {
-                    Aliases = [moved.PinnedId],
-                },
-            ];
-            if (FindScenario(parsed, plan, id, rows) is { } found)
+            if (FindScenario(parsed, plan, id, RowsOf(plan, census, faults)) is { } found)
             {
                 PlannedRun derived = SurveyPlan.Load(laboratory, source, found.Document);
                 runs.Add(
@@ -129,6 +116,21 @@ internal sealed class RunFaultOptions
             }
             : throw FaultFilter.NoMatch("--fault", id, known);
     }
+
+    /// <summary>Returns the faults, followed by those of each single node and replica.</summary>
+    private static SingleFault[] RowsOf(SurveyPlan plan, ReplicaCensus census, SingleFault[] faults) =>
+        [
+            .. faults,
+            .. PlaceFaults.OfEachNode(plan.Cell, census),
+            .. from fault in faults
+            where fault.Node is not null
+            from replica in census.Of(fault.Component!)!
+            let moved = fault.MovedTo(replica.Node)
+            select moved with
+            {
+                Aliases = [moved.PinnedId],
+            },
+        ];
 
     /// <summary>Returns the scenario of a probe, a survey's row or a trial of <c>vary --survive</c>, or null.</summary>
     private TrialScenario? FindScenario(ParseResult parsed, SurveyPlan plan, string id, SingleFault[] rows)

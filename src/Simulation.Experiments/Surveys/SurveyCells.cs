@@ -122,11 +122,7 @@ internal sealed class SurveyCells(SurveyPlan plan)
             EndsWithFewerMembers = plan.FewerMembers.Alternatives.Length > 0,
             HasUnknownLosses =
                 marked.Contains(AssumptionMark.UnknownLosses)
-                || marked[AssumptionMark.Ephemeral]
-                    .Any(one =>
-                        runs.SelectMany(run => run.StoppedComponents)
-                            .Contains(Assumptions.ComponentOf(one, plan.Cell), StringComparer.Ordinal)
-                    ),
+                || marked[AssumptionMark.Ephemeral].Any(one => IsStopped(one, runs)),
             Assumptions = IdsOf([
                 .. marked[AssumptionMark.Suspect],
                 .. pools,
@@ -135,6 +131,10 @@ internal sealed class SurveyCells(SurveyPlan plan)
             ]),
         };
     }
+
+    private bool IsStopped(AssumptionOptions store, IEnumerable<FaultMeasurement> runs) =>
+        runs.SelectMany(run => run.StoppedComponents)
+            .Contains(Assumptions.ComponentOf(store, plan.Cell), StringComparer.Ordinal);
 
     /// <summary>Returns the unknown fallbacks that a fault can start. Their load may hurt any workload.</summary>
     private IEnumerable<AssumptionOptions> FallbacksOf(SingleFault fault) =>

@@ -113,23 +113,7 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
     private SurveyVariant Survey(SurveyTarget target, FaultRuns results, IReadOnlyList<SurveyRule> rules)
     {
         SurveyPlan plan = target.Plan;
-        string[] arguments = RepeatCommand.ArgumentsFor(
-            laboratory,
-            source,
-            plan.Original.Cell,
-            plan.Original.Seed
-        );
-        SurveyRows rows = new(plan, rules, (fault, times) =>
-            RepeatCommand.Of(
-                source,
-                [
-                    "--fault",
-                    times.Start == plan.Settings.Start ? fault.Id : fault.PinnedId,
-                    .. arguments,
-                    .. times.Arguments(),
-                ]
-            )
-        );
+        SurveyRows rows = RowsOf(plan, rules);
         SurveyVariant variant = new(
             plan.Original.Cell,
             plan.Original.Seed,
@@ -174,6 +158,27 @@ internal sealed class Surveyor(ILaboratory laboratory, ScenarioSource source, De
                 ]
                 : [],
         };
+    }
+
+    private SurveyRows RowsOf(SurveyPlan plan, IReadOnlyList<SurveyRule> rules)
+    {
+        string[] arguments = RepeatCommand.ArgumentsFor(
+            laboratory,
+            source,
+            plan.Original.Cell,
+            plan.Original.Seed
+        );
+        return new(plan, rules, (fault, times) =>
+            RepeatCommand.Of(
+                source,
+                [
+                    "--fault",
+                    times.Start == plan.Settings.Start ? fault.Id : fault.PinnedId,
+                    .. arguments,
+                    .. times.Arguments(),
+                ]
+            )
+        );
     }
 
     private FaultMeasurement? RunIdle(SurveyPlan plan, string label) =>

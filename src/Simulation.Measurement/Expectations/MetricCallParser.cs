@@ -24,6 +24,7 @@ internal static class MetricCallParser
     ];
 
     private const string WorkloadKey = "workload";
+    private const StringComparison IgnoreCase = StringComparison.OrdinalIgnoreCase;
 
     /// <summary>The filter keys that may be omitted, as in <c>lost_writes(orders)</c>.</summary>
     private static readonly string[] PositionalFilterKeys = [WorkloadKey, "fault"];
@@ -50,9 +51,7 @@ internal static class MetricCallParser
         var filters = new List<(ExpressionToken Key, ExpressionToken Value)>();
         Aggregate? aggregate = null;
         ExpressionToken metricName = name;
-        int function = Array.FindIndex(Aggregates, known =>
-            string.Equals(known.Name, name.Text, StringComparison.OrdinalIgnoreCase)
-        );
+        int function = Array.FindIndex(Aggregates, known => name.Text.Equals(known.Name, IgnoreCase));
         if (cursor.TakeIf("("))
         {
             // Treat an unknown name as an aggregate unless a filter follows the parenthesis.
@@ -91,11 +90,7 @@ internal static class MetricCallParser
         bool isUnknownAggregate = function < 0 && metricName.Offset != name.Offset;
         if (isUnknownAggregate)
         {
-            cursor.ReportName(
-                name,
-                $"unknown aggregate '{name.Text}'",
-                MetricNames(vocabulary).Concat(Aggregates.Select(known => known.Name))
-            );
+            ReportUnknownAggregate(cursor, vocabulary, name);
         }
 
         MetricDefinition? metric = FindMetric(cursor, vocabulary, metricName, keywords);
@@ -104,6 +99,17 @@ internal static class MetricCallParser
             metric is null || isUnknownAggregate ? null : ResultUnit(cursor, name, aggregate, metric);
         return (new MetricCall(aggregate, metric?.Name ?? metricName.Text, kept), unit);
     }
+
+    private static void ReportUnknownAggregate(
+        TokenCursor cursor,
+        MetricVocabulary vocabulary,
+        ExpressionToken name
+    ) =>
+        cursor.ReportName(
+            name,
+            $"unknown aggregate '{name.Text}'",
+            MetricNames(vocabulary).Concat(Aggregates.Select(known => known.Name))
+        );
 
     private static MetricDefinition? FindMetric(
         TokenCursor cursor,

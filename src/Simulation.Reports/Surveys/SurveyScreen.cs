@@ -82,18 +82,7 @@ internal static class SurveyScreen
             ),
             Table("While a place is cut off", rows[Finding.CutOff], failed, losses, work),
             WholeTable([.. rows[Finding.Whole]]),
-            Sentence(
-                rows[Finding.Whole].Any(row => row.Whole!.IsArbiter)
-                    ? "An arbiter chooses a store's primary, as etcd does for Patroni."
-                    : null,
-                Tone.Quiet
-            ),
-            Sentence(
-                rows[Finding.Baseline].FirstOrDefault()?.LostWorkText is [_, ..] usual
-                    ? $"Even without a fault, the lost work is {usual}. A row shows it only if it is higher."
-                    : null,
-                Tone.Doubtful
-            ),
+            .. NotesOf(rows),
             Table("No result", rows[Finding.NoResult], ("", RowSummary.ErrorsOf)),
         ];
     }
@@ -117,6 +106,22 @@ internal static class SurveyScreen
                 + "Raise --fault-for, or --fault-at for lost writes.";
         }
     }
+
+    private static Block[] NotesOf(ILookup<Finding, SurveyRow> rows) =>
+        [
+            Sentence(
+                rows[Finding.Whole].Any(row => row.Whole!.IsArbiter)
+                    ? "An arbiter chooses a store's primary, as etcd does for Patroni."
+                    : null,
+                Tone.Quiet
+            ),
+            Sentence(
+                rows[Finding.Baseline].FirstOrDefault()?.LostWorkText is [_, ..] usual
+                    ? $"Even without a fault, the lost work is {usual}. A row shows it only if it is higher."
+                    : null,
+                Tone.Doubtful
+            ),
+        ];
 
     private static BlockGroup Sentence(string? text, Tone tone) => new([new Paragraph(text, tone)]);
 

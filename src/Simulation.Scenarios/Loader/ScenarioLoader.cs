@@ -283,9 +283,7 @@ public sealed class ScenarioLoader
         written = RemovedKeys.Drop(written, _options.IsStored, _problems);
 
         // A design, a change or a parameter may have added faults and short forms.
-        written = CombinedExpectations.Split(ShortForms.Expand(written, _context.Kinds));
-        written = EvidentValues.AddToCell(written, _context.Kinds, _problems);
-        written = WithStandardSpelling(products.SetAsideSettings(FaultIds.AddDefaults(written)));
+        written = WithStandardSpelling(products.SetAsideSettings(WithLongForms(written)));
         written = HomeRegion.MoveToFront(OneOffJobs.WithTargets(written, script));
         var programs = new ProgramBinder(_extensions.Gate, _context.Kinds, _problems);
         YamlMap placed = OwnServers.Expand(written, _context);
@@ -409,6 +407,12 @@ public sealed class ScenarioLoader
             ScriptedCallerCheck.CheckTargets(cell, root, _problems);
             _unusedScripts.Add(script, cell);
         }
+    }
+
+    private YamlMap WithLongForms(YamlMap written)
+    {
+        written = CombinedExpectations.Split(ShortForms.Expand(written, _context.Kinds));
+        return FaultIds.AddDefaults(EvidentValues.AddToCell(written, _context.Kinds, _problems));
     }
 
     private YamlMap WithStandardSpelling(YamlMap written) =>

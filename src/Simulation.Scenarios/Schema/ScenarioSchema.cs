@@ -91,6 +91,14 @@ internal static partial class ScenarioSchema
                     OneOf(kinds.Components.Select(kind => ComponentSchema(kind, kinds, settings)))
                 )
             ),
+            .. LoadSchemas(kinds, settings),
+        ];
+
+    private static KeyValuePair<string, JsonObject>[] LoadSchemas(
+        KindCatalog kinds,
+        IReadOnlyList<RealSetting> settings
+    ) =>
+        [
             new(
                 "workload",
                 ListOrItemSchema(

@@ -10,7 +10,8 @@ namespace Simulation.Services.Scaling;
 internal sealed record ColdOptions
 {
     [Option(
-        "The number of servers in each region or zone, in addition to the service's own 'servers'. They are not billed.",
+        "The number of servers in each region or zone, in addition to the service's own 'servers'. "
+            + "They are not billed.",
         Min = "0"
     )]
     public IReadOnlyList<KeyValuePair<string, int>> Servers { get; init; } = [];

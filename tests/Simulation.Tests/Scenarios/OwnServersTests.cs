@@ -32,11 +32,17 @@ public sealed class OwnServersTests
     [SlowFact]
     public void A_survey_waits_for_cold_servers()
     {
-        JsonElement row = Rows(
+        string output = Simlab(
             File.ReadAllText(PathOf("aws-pilot-light")),
+            "survey",
+            "-",
+            "--no-report",
+            "-o",
+            "json",
             "--set=design=region-lost",
             "--fault=region:east:lost"
-        )[1];
+        ).Output;
+        JsonElement row = JsonElement.Parse(output).GetProperty("variants")[0].GetProperty("rows")[1];
 
         Assert.InRange(row.GetProperty("outage_ns").GetDouble() / 1e9, 200, 265);
     }
