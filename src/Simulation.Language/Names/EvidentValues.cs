@@ -18,7 +18,7 @@ internal static class EvidentValues
     /// <summary>Adds what designs and changes refer to: the version, parameters and names of workloads.</summary>
     public static YamlMap AddToFile(YamlMap root)
     {
-        // Any other YAML file is told that it is no scenario.
+        // Any other YAML file gets the error for the missing key.
         if (root["scenario"] is null && (root["components"] ?? root[Designs.Key]) is not null)
         {
             root = root with { Entries = [new(Plain(root, "scenario"), Plain(root, "v1")), .. root.Entries] };

@@ -35,7 +35,7 @@ internal sealed class OwnServers
         new(StringComparer.Ordinal)
         {
             [Key] =
-                "Gives the component nodes of its own: a count, or counts by region or zone. "
+                "Gives the component its own nodes: a count, or counts by region or zone. "
                 + "An alternative to 'runs-on'.",
             ["cores"] = "The CPU cores of each of 'servers': one value, or a map with the same keys.",
             ["node-hour"] = "The hourly price of each of 'servers': one value, or a map with the same keys.",

@@ -38,7 +38,7 @@ internal sealed class ColdServers(ColdOptions options, ReplicaSet set) : Process
     /// <inheritdoc/>
     public bool IsFailingOver => _timer.IsSet && !World.ControlPlane.IsOut;
 
-    /// <summary>Tells the cold servers of all services that a site has become unhealthy.</summary>
+    /// <summary>Starts the cold servers of each service that runs in a site that has become unhealthy.</summary>
     public static void OnUnhealthy(World world, string site)
     {
         foreach (

@@ -10,7 +10,7 @@ internal sealed record RemoteOptions
     public required IReadOnlyList<string> At { get; init; }
 
     [Option(
-        "The time until an operator promotes one, if no primary works and no other failover is under way. "
+        "The time until an operator promotes one, if no primary works and no other failover is in progress. "
             + "If off, only the promote fault does."
     )]
     public Distribution? Decision { get; init; }
