@@ -5,4 +5,7 @@ internal interface ITrafficRouterOptions
 {
     /// <summary>The names of the components that receive the requests.</summary>
     IReadOnlyList<string> Target { get; }
+
+    /// <summary>The locations whose health it checks.</summary>
+    IReadOnlyList<string> Order { get; }
 }

@@ -40,6 +40,9 @@ internal sealed class DesignOverlay(KindCatalog kinds, ProblemList problems)
         "disk",
     ];
 
+    /// <summary>The keys that give any component its hardware.</summary>
+    private static readonly string[] ServerKeys = ["servers", "cores", "node-hour"];
+
     /// <summary>The maps in which a misspelled name would silently add a valid entry.</summary>
     private static readonly string[] OpenMaps = ["endpoints", "deployments", "regions"];
 
@@ -88,6 +91,12 @@ internal sealed class DesignOverlay(KindCatalog kinds, ProblemList problems)
                 when path.Length == 1 || (AreNamed(old) && AreNamed(list)) => MergeLists(old, list, path),
             (YamlMap old, YamlScalar)
                 when path.Length == 3 && ShortForms.SectionOf(path[^1], overlay) is { } map => MergeMaps(
+                old,
+                map,
+                path
+            ),
+            (YamlScalar, YamlMap map)
+                when path.Length == 3 && ShortForms.SectionOf(path[^1], original) is { } old => MergeMaps(
                 old,
                 map,
                 path
@@ -147,6 +156,9 @@ internal sealed class DesignOverlay(KindCatalog kinds, ProblemList problems)
                 original[key] is not null
                 && overlay[key] is null
                 && accepted.Contains(key, StringComparer.Ordinal)
+            ),
+            .. ServerKeys.Where(key =>
+                original[key] is not null && (overlay[key] ?? overlay["runs-on"]) is null
             ),
         ];
     }

@@ -1,6 +1,5 @@
 using Simulation.Components;
 using Simulation.Kernel.Options;
-using Simulation.Language.Matrix;
 using Simulation.Language.Options;
 using Simulation.Language.Problems;
 using Simulation.Language.Yaml;
@@ -19,7 +18,7 @@ internal static class EvidentValues
     public static YamlMap AddToFile(YamlMap root)
     {
         // Any other YAML file gets the error for the missing key.
-        if (root["scenario"] is null && (root["components"] ?? root[Designs.Key]) is not null)
+        if (root["scenario"] is null && (root["components"] ?? root["designs"]) is not null)
         {
             root = root with { Entries = [new(Plain(root, "scenario"), Plain(root, "v1")), .. root.Entries] };
         }
@@ -29,7 +28,7 @@ internal static class EvidentValues
             // A key that nothing uses is probably misspelled.
             if (
                 values is YamlList { Items: [YamlScalar { IsNull: false } first, ..] }
-                && key.Text is not ("seed" or Designs.Selector)
+                && key.Text is not ("seed" or "design")
                 && (root["params"] as YamlMap)?[key.Text] is null
                 && Mentions(root, $"${{{key.Text}}}")
             )

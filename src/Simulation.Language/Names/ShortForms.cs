@@ -2,7 +2,6 @@ using Simulation.Components;
 using Simulation.Components.Workloads;
 using Simulation.Language.Format;
 using Simulation.Language.Options;
-using Simulation.Language.Products;
 using Simulation.Language.Yaml;
 
 namespace Simulation.Language.Names;
@@ -43,9 +42,12 @@ internal static class ShortForms
                 value is YamlMap topology ? topology.Change("regions", WithNodeCounts) : value
             );
 
-    /// <summary>Returns the map for which a single value of a section is short, or null.</summary>
+    /// <summary>Returns the map for which a single value or a parameter is short, or null.</summary>
     public static YamlMap? SectionOf(string key, YamlNode value) =>
-        IsSingle(value) && MainKeys.TryGetValue(key, out string? main) ? MapOf(main, value) : null;
+        value is YamlScalar { IsNull: false, Text: not ("off" or "none") }
+        && MainKeys.TryGetValue(key, out string? main)
+            ? MapOf(main, value)
+            : null;
 
     /// <summary>Returns one component with the long forms.</summary>
     public static YamlMap OfComponent(YamlMap component, KindCatalog kinds) =>
@@ -57,8 +59,8 @@ internal static class ShortForms
             ? [kind.OptionsType]
             :
             [
-                .. (kinds.FindModel(component.Options().Text(NamedProduct.Key) ?? "")?.Kinds ?? []).Select(
-                    name => kinds.FindComponent(name)!.OptionsType
+                .. (kinds.FindModel(component.Options().Text("product") ?? "")?.Kinds ?? []).Select(name =>
+                    kinds.FindComponent(name)!.OptionsType
                 ),
             ];
 
@@ -86,7 +88,8 @@ internal static class ShortForms
             Entries =
             [
                 .. owner.Entries.Select(entry =>
-                    SectionOf(entry.Key.Text, entry.Value) is { } section
+                    IsSingle(entry.Value)
+                    && SectionOf(entry.Key.Text, entry.Value) is { } section
                     && types
                         .SelectMany(OptionProperty.Of)
                         .Any(option =>

@@ -24,6 +24,7 @@ internal sealed class ImpliedStoreKeys(KindCatalog kinds, ProblemList problems)
         "replication.consistency",
         "replication.protocol",
         "replication.mode",
+        "primary-backup.mode",
     ];
 
     /// <summary>The keys whose values are names that have only lowercase letters.</summary>
@@ -79,9 +80,8 @@ internal sealed class ImpliedStoreKeys(KindCatalog kinds, ProblemList problems)
     {
         if (
             component[StoreSpellings.Consistency] is not YamlScalar level
-            || model?.Settings.FirstOrDefault(one =>
-                one.Choices.Contains(level.Text.ToUpperInvariant(), StringComparer.Ordinal)
-            )
+            || level.Text.Any(char.IsAsciiLetterLower)
+            || model?.Settings.FirstOrDefault(one => one.Choices.Contains(level.Text, StringComparer.Ordinal))
                 is not { } setting
         )
         {

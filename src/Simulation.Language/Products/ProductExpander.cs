@@ -63,8 +63,7 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
                         {
                             Nodes = nodes,
                         },
-                        _promotedByOperator.Contains(name),
-                        problems
+                        _promotedByOperator.Contains(name)
                     ),
                     product with
                     {

@@ -1,6 +1,5 @@
 using Simulation.Components.Placement;
 using Simulation.Language.Names;
-using Simulation.Language.Problems;
 using Simulation.Language.Yaml;
 
 namespace Simulation.Language.Products;
@@ -25,7 +24,7 @@ internal static class RemoteStandbys
 
     /// <summary>Adds <c>primary-backup.remote</c> if a component has standbys at home and elsewhere.</summary>
     /// <param name="hasOperator">Whether the file's <c>promote</c> has a <c>decision</c>.</param>
-    public static YamlMap Add(YamlMap component, NamedProduct product, bool hasOperator, ProblemList problems)
+    public static YamlMap Add(YamlMap component, NamedProduct product, bool hasOperator)
     {
         int? size = product.Model.RegionalSize;
         if (
@@ -61,16 +60,7 @@ internal static class RemoteStandbys
             return component.WithDefault("runs-on", ListOf([local[0].Place.Region]));
         }
 
-        if (local.Length > size && places.FirstOrDefault(place => place.Text == local[^1].Name) is { } idle)
-        {
-            problems.Error(
-                ProblemCode.DoesNotFit,
-                idle.Span,
-                $"{product.Model.Title} uses {size} of its {local.Length} servers in '{local[0].Place.Region}'",
-                $"give it {size} there"
-            );
-        }
-        else if (local.Length > size)
+        if (local.Length > size)
         {
             IEnumerable<NodeSite> used = local
                 .DistinctBy(node => node.Place.Zone)

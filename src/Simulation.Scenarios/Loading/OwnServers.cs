@@ -4,6 +4,7 @@ using Simulation.Language.Format;
 using Simulation.Language.Names;
 using Simulation.Language.Options;
 using Simulation.Language.Problems;
+using Simulation.Language.Products;
 using Simulation.Language.Yaml;
 
 namespace Simulation.Scenarios.Loading;
@@ -24,11 +25,7 @@ internal sealed class OwnServers
     private readonly Dictionary<string, string> _owners = new(StringComparer.Ordinal);
 
     private OwnServers(YamlMap root, YamlMap regions, BindContext context) =>
-        (_context, _sites, _totals) = (
-            context,
-            new(regions, root["workload"], context.Problems),
-            new(context.Problems)
-        );
+        (_context, _sites, _totals) = (context, new(regions, root, context.Problems), new(context.Problems));
 
     /// <summary>The keys that each kind with a list in <c>runs-on</c> takes, with their descriptions.</summary>
     public static OrderedDictionary<string, string> Keys { get; } =
@@ -94,9 +91,16 @@ internal sealed class OwnServers
                 );
             }
 
-            return lead >= 0
-                ? component.Without(RunsOn)
-                : Keys.Keys.Append(Cold).Aggregate(component, (map, key) => map.Without(key));
+            bool IsReplaced(YamlEntry one) =>
+                (Keys.ContainsKey(one.Key.Text) || one.Key.Text == Cold)
+                && KeySpellings.PrecedenceOf(one) < KeySpellings.PrecedenceOf(shared);
+            component =
+                lead >= 0
+                    ? component.Without(RunsOn)
+                    : component with
+                    {
+                        Entries = [.. component.Entries.Where(one => !IsReplaced(one))],
+                    };
         }
 
         YamlEntry[] orphans =
@@ -260,19 +264,56 @@ internal sealed class OwnServers
             );
         }
 
-        if (component.At($"{Cold}.{Key}") is { } cold)
-        {
-            int warm = _servers.Count;
-            AddAll(name, component, cold, isCold: true);
-            component = component.Change(Cold, section =>
-                ((YamlMap)section).Without(Key).WithDefault(RunsOn, NamesOf(cold, _servers[warm..]))
-            );
-        }
-
+        CheckRegionalSize(name, component, _servers[first..]);
+        component = WithColdServers(name, component);
         CheckKeysOfSettings(component, _servers[first..]);
         return Keys
             .Keys.Aggregate(component, (map, key) => map.Without(key))
             .WithDefault(RunsOn, NamesOf(counts, _servers[first..]));
+    }
+
+    private YamlMap WithColdServers(YamlScalar name, YamlMap component)
+    {
+        if (component[Cold] is not YamlMap cold || cold[Key] is not { } counts)
+        {
+            return component;
+        }
+
+        int warm = _servers.Count;
+        AddAll(name, component, counts, isCold: true);
+        cold = WithoutConflicts(cold, _context.Problems);
+        return _servers.Count == warm
+            ? component.Without(Cold)
+            : component.Change(Cold, _ =>
+                cold.Without(Key).Without(RunsOn).WithDefault(RunsOn, NamesOf(counts, _servers[warm..]))
+            );
+    }
+
+    /// <summary>Reports a product that needs an exact number of servers in its primary's region.</summary>
+    private void CheckRegionalSize(YamlScalar name, YamlMap component, List<Server> servers)
+    {
+        string? primary = component.Options().Text("primary-backup.primary");
+        string? home = servers
+            .Find(one => one.Region == primary || one.Site == primary || one.Name.Text == primary)
+            ?.Region
+            ?? _sites
+                .Regions.Select(one => one.Region)
+                .FirstOrDefault(region => servers.Exists(one => one.Region == region));
+        int count = servers.Count(one => one.Region == home);
+        if (
+            NamedProduct.Of(component, _context.Kinds)?.Model is { RegionalSize: { } size } model
+            && count > 0
+            && count != size
+            && component["shards"] is null
+        )
+        {
+            _context.Problems.Error(
+                ProblemCode.DoesNotFit,
+                component[Key]!.Span,
+                $"{model.Title} uses {size} servers in its primary's region, but '{name.Text}' has {count} in '{home}'",
+                $"give it {size} there, or name another region in 'primary'"
+            );
+        }
     }
 
     private void AddAll(YamlScalar name, YamlMap component, YamlNode counts, bool isCold)

@@ -1,6 +1,8 @@
 using Simulation.Components;
 using Simulation.Components.Calls;
+using Simulation.Components.Placement;
 using Simulation.Kernel.Quantities;
+using Simulation.Language.Format;
 using Simulation.Language.Names;
 using Simulation.Language.Problems;
 using Simulation.Language.Yaml;
@@ -10,20 +12,16 @@ namespace Simulation.Scenarios.Loading;
 /// <summary>Checks the routers that have several targets, and that a router can start the cold servers.</summary>
 internal sealed class RouterCheck(ScenarioCell cell, YamlMap root, ProblemList problems)
 {
+    private static readonly string[] PlaceKeys = [OwnServers.RunsOn, "primary", "replicas"];
+
     public void Check()
     {
-        bool hasRouter = cell.Components.Any(one => one.Options is ITrafficRouterOptions);
         foreach (PlannedComponent component in cell.Components)
         {
             YamlMap? written = (root["components"] as YamlMap)?[component.Name] as YamlMap;
-            if (!hasRouter && written?.EntryOf(OwnServers.Cold) is { Value: YamlMap } cold)
+            if (written?.EntryOf(OwnServers.Cold) is { Value: YamlMap } cold)
             {
-                problems.Error(
-                    ProblemCode.DoesNotFit,
-                    cold.Key.Span,
-                    $"nothing starts the cold servers of '{component.Name}', because no router finds a site unhealthy",
-                    "add a traffic-router, or use 'autoscale'"
-                );
+                CheckCold(component, cold);
             }
 
             if (component.Options is ITrafficRouterOptions { Target: [_, _, ..] targets })
@@ -31,6 +29,62 @@ internal sealed class RouterCheck(ScenarioCell cell, YamlMap root, ProblemList p
                 CheckTargets(targets, written!["target"]!);
             }
         }
+    }
+
+    private void CheckCold(PlannedComponent service, YamlEntry cold)
+    {
+        IReadOnlyList<YamlScalar> places = DeclaredNames.ScalarsOf(((YamlMap)cold.Value)[OwnServers.RunsOn]);
+        ILookup<bool, NodeSite> isCold = NodesOf(service)
+            .ToLookup(node => places.Any(place => node.IsIn(place.Text)));
+        IEnumerable<string> sites = cell.Components.SelectMany(one =>
+            (one.Options as ITrafficRouterOptions)?.Order ?? []
+        );
+        if (!isCold[false].Any(node => sites.Any(node.IsIn)))
+        {
+            problems.Error(
+                ProblemCode.DoesNotFit,
+                cold.Key.Span,
+                $"nothing starts the cold servers of '{service.Name}', because no router checks a site where it runs",
+                "add a traffic-router, or use 'autoscale'"
+            );
+        }
+
+        NodeSite[] unbilled = [.. isCold[true].Where(node => !SettingsOf(node).Billed)];
+        if (
+            cell.Components.FirstOrDefault(one =>
+                one.Name != service.Name && NodesOf(one).Intersect(unbilled).Any()
+            ) is
+            { } guest
+        )
+        {
+            problems.Error(
+                ProblemCode.DoesNotFit,
+                cold.Key.Span,
+                $"'{guest.Name}' would run on the cold servers of '{service.Name}', which are switched off",
+                $"give '{guest.Name}' its own 'servers'"
+            );
+        }
+    }
+
+    private NodeSettings SettingsOf(NodeSite node) =>
+        cell.Options.Topology.Regions.First(one => one.Key == node.Place.Region).Value.SettingsOf(node.Name);
+
+    /// <summary>Returns the nodes on which a component may run. One that names no place can use any.</summary>
+    private IEnumerable<NodeSite> NodesOf(PlannedComponent component)
+    {
+        var written = (root["components"] as YamlMap)?[component.Name] as YamlMap;
+        YamlScalar[] places =
+        [
+            .. PlaceKeys
+                .SelectMany(key => DeclaredNames.ScalarsOf(written?[key]))
+                .Where(one => !one.IsCount()),
+        ];
+        bool isAnywhere =
+            places is [] && written is not null && DefaultTopology.NeedsNodes(written, component.Kind);
+        return TopologyBuilder
+            .NodesOf(cell.Options.Topology)
+            .Select(one => new NodeSite(one.Name, one.Place))
+            .Where(node => isAnywhere || places.Any(place => node.IsIn(place.Text)));
     }
 
     private void CheckTargets(IReadOnlyList<string> targets, YamlNode written)
@@ -65,7 +119,13 @@ internal sealed class RouterCheck(ScenarioCell cell, YamlMap root, ProblemList p
         );
         if (
             sources.Distinct(StringComparer.Ordinal).Skip(1).Any()
-            && cell.Workloads.FirstOrDefault(one => one.Run is not null || one.Mix?.Read != Ratio.One)
+            && cell.Workloads.FirstOrDefault(one =>
+                one.Run is not null
+                || (
+                    one.Mix?.Read != Ratio.One
+                    && sources.OfType<string>().Any(store => WorkloadReach.Includes(cell, one, store))
+                )
+            )
                 is { } writer
         )
         {

@@ -9,9 +9,9 @@ namespace Simulation.Scenarios.Loading;
 internal sealed record ServerSite(string Region, string[] Zones);
 
 /// <summary>Finds the regions and zones that the keys of <c>servers</c> name.</summary>
-internal sealed class ServerSites(YamlMap regions, YamlNode? workloads, ProblemList problems)
+internal sealed class ServerSites(YamlMap regions, YamlMap root, ProblemList problems)
 {
-    /// <summary>The regions that can have servers, with the home first. An empty one with clients cannot.</summary>
+    /// <summary>The regions that can have servers, with the home first. One with only clients cannot.</summary>
     public ServerSite[] Regions =>
         field ??= [
             .. from region in regions.Entries
@@ -19,6 +19,7 @@ internal sealed class ServerSites(YamlMap regions, YamlNode? workloads, ProblemL
                 regions.Entries.Count == 1
                 || region.Value is YamlMap { Entries: [_, ..] }
                 || !HasClients(region.Key.Text)
+                || HasServers(region.Key.Text)
             select SiteOf(region),
         ];
 
@@ -83,8 +84,16 @@ internal sealed class ServerSites(YamlMap regions, YamlNode? workloads, ProblemL
             [.. DeclaredNames.ScalarsOf((region.Value as YamlMap)?["zones"]).Select(one => one.Text)]
         );
 
+    private bool HasServers(string region) =>
+        ((root["components"] as YamlMap)?.Entries ?? [])
+            .Select(one => one.Value as YamlMap)
+            .Any(one =>
+                ((one?[OwnServers.Key] as YamlMap)?[region] ?? (one?.At("cold.servers") as YamlMap)?[region])
+                    is not null
+            );
+
     private bool HasClients(string region) =>
-        ((workloads as YamlList)?.Items ?? []).Any(one =>
+        ((root["workload"] as YamlList)?.Items ?? []).Any(one =>
             ((one as YamlMap)?["clients"] as YamlMap)?[region] is not null
         );
 }

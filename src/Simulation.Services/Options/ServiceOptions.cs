@@ -310,9 +310,14 @@ internal sealed record ServiceOptions : IValidatedOptions, IConditionalOptions, 
             );
         }
 
-        if (Cold is { Servers.Count: > 0 })
+        if (Cold is { RunsOn: [] } or { Servers: [_, ..] })
         {
-            yield return ("cold", "only a component of kind service can have cold servers");
+            yield return ("cold", "'cold' needs 'servers' or 'runs-on', and a component of kind service");
+        }
+
+        if (Cold is not null && Placement != new PlacementOptions())
+        {
+            yield return ("cold", "'cold' runs one replica on each server: remove 'placement'");
         }
 
         if (Rpc is not null && Deadline == DeadlineRule.Propagate)

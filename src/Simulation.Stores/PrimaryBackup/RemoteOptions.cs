@@ -16,9 +16,10 @@ internal sealed record RemoteOptions
     public Distribution? Decision { get; init; }
 
     [Option(
-        "The time that one needs before it serves, such as that of a restore. A control plane outage extends it."
+        "The time that one needs before it serves, such as that of a restore. A control plane outage extends it.",
+        Default = "promotion.takes"
     )]
-    public Distribution Takes { get; init; } = PromotionOptions.ZeroDuration;
+    public Distribution? Takes { get; init; }
 
     /// <summary>The interval between the batches that they get, or null if they get each write at once.</summary>
     internal Distribution? Lag { get; init; }

@@ -50,7 +50,7 @@ public sealed class FirstScreenTests
             """
         );
 
-        Assert.Matches(@"\(linearizable\) +held +held", Brief(report));
+        Assert.Matches(@"linearizable +held +held", Brief(report));
     }
 
     [Fact]

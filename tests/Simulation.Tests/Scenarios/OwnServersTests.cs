@@ -101,6 +101,8 @@ public sealed class OwnServersTests
     [InlineData("servers: {east: 1}, runs-on: [east]", "both place")]
     [InlineData("servers: {east: 1}, cores: {west: 2}", "not a key of 'servers'")]
     [InlineData("cores: 2", "requires 'servers'")]
+    [InlineData("servers: {east: 1}, cold: {takes: 1m}", "'cold' needs")]
+    [InlineData("servers: {east: 1}, cold: {servers: {west: 1}, runs-on: [west], takes: 1m}", "both place")]
     [InlineData("servers: {east: 1}, cold: {servers: {west: 1}, takes: 1m}", "nothing starts")]
     [InlineData(
         "servers: {east: 1}, replicas: 2, cold: {servers: {west: 1}, takes: 1m}",
@@ -113,7 +115,31 @@ public sealed class OwnServersTests
     public void A_server_that_the_product_leaves_idle_is_refused() =>
         AssertRefused(
             "components: {web: {product: rds-multi-az, servers: {east: 3, west: 1}}}",
-            "uses 2 of its 3"
+            "uses 2 servers"
+        );
+
+    [Fact]
+    public void No_other_component_runs_on_cold_servers() =>
+        AssertRefused(
+            """
+            components:
+              dns: {kind: traffic-router, order: [east, west]}
+              web: {kind: service, servers: {east: 1}, cold: {servers: {west: 1}, takes: 1m}, calls: [db]}
+              db: {kind: database, primary: east, replicas: [west]}
+            """,
+            "would run on the cold servers"
+        );
+
+    [Fact]
+    public void A_promotion_by_hand_of_a_remote_standby_takes_the_written_time() =>
+        AssertHolds(
+            Sites.MustReplace("10s", "100s")
+                + """
+                components:
+                  web: {product: rds-multi-az, servers: {east: 2, west: 1}, promote: {policy: manual, takes: 30s}}
+                faults: [{at: 10s, inject: region-outage, region: east}, {at: 20s, inject: promote, region: west}]
+                expect: 40s < rto < 45s
+                """
         );
 
     [Fact]

@@ -97,6 +97,17 @@ public sealed class ShortFormTests
             )
         );
 
+    [Fact]
+    public void A_parameter_in_a_short_form_survives_a_design() =>
+        Assert.Contains(
+            "count: 77",
+            Resolved(
+                Database
+                    + "params: {size: 77}\nworkload: {rate: 20/s, keys: '${size}'}\n"
+                    + "designs: {warm: {workload: {load: {keys: {preload: true}}}}}"
+            )
+        );
+
     private static string Resolved(string blocks)
     {
         (int exit, string output, string error) = Simlab(

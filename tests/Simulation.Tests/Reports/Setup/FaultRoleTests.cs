@@ -171,8 +171,8 @@ public sealed class FaultRoleTests
     [InlineData(
         "shard-down",
         "sharing 4 nodes [default]",
-        "It hits 1 of 4 shards for design with-cpu",
-        "share nodes for designs default and twelve-nodes"
+        "It hits 1 of 4 shards for designs twelve-nodes and with-cpu",
+        "share nodes for design default"
     )]
     [InlineData("process-crash", "Unsynced writes are lost for power=true.")]
     public void The_first_screen_shows_the_deciding_fact(string name, params string[] facts)

@@ -47,7 +47,7 @@ public sealed class ComparedDifferenceTests
         Assert.Equal(
             warns,
             Screen(scenario, "compare", "-", "--only", "as-written")
-                .Contains($"For {capacity}: Known gap in the model of db", StringComparison.Ordinal)
+                .Contains($"For c={capacity}: Known gap in the model of db", StringComparison.Ordinal)
         );
     }
 
