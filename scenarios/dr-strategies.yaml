@@ -3,94 +3,67 @@ scenario: v1
 name: dr-strategies
 title: "Backup and restore, pilot light, warm standby and active-active: what are their RPO, RTO and cost?"
 description: >
-  The primary region fails permanently at 2 minutes. Backup and restore copies data every minute and needs a human
-  decision, new machines and a restore. Pilot light replicates continuously but must start its machines. Warm
+  The primary cloud fails permanently at 150 s. Backup and restore copies data every minute and needs a human
+  decision, new servers and a restore. Pilot light replicates continuously but must start its servers. Warm
   standby runs at reduced size and is promoted. Active-active serves from both regions at all times. Compare data
   loss (RPO), recovery time (RTO) and monthly cost. The names are from "Disaster Recovery of Workloads on AWS",
-  2021.
+  2021. The times and prices are assumed.
 tags: [disaster-recovery, multi-cloud, primary-backup, aws]
 
 seed: 12
-duration: 12m
+duration: 10m
 warmup: 30s
 
-params:
-  strategy: warm-standby
-  protocol: primary-backup
-  lag: 1s
-  detect: 10s
-  decision: 5s
-  takes: 10s
-  standby: $0.10/h
-
-matrix:
-  strategy: [backup-restore, pilot-light, warm-standby, active-active]
-  include:
-    # standby: the standby's price in normal operation (the primary costs $0.40/h). lag: the replication lag.
-    # decision: time for people to decide. takes: time to start machines and restore (30 GB at 1 Gbit/s is 4 min).
-    - {strategy: backup-restore, protocol: primary-backup, lag: 60s, decision: 60s, takes: 5m, standby: $0.01/h}
-    - {strategy: pilot-light, protocol: primary-backup, lag: 2s, decision: 60s, takes: 90s, standby: $0.03/h}
-    - {strategy: warm-standby, protocol: primary-backup, lag: 1s, decision: 5s, takes: 10s, standby: $0.10/h}
-    # Multi-leader does not use the primary-backup settings, so they keep their defaults.
-    - {strategy: active-active, protocol: multi-leader, lag: off, detect: 1s, decision: 0s, takes: 0s, standby: $0.40/h}
-
 topology:
-  regions:
-    home: {cloud: aws, nodes: [primary]}
-    refuge: {cloud: gcp, nodes: [standby], node-hour: "${standby}"}
+  regions: {home: {cloud: aws}, refuge: {cloud: gcp}, internet: {}}
   links:
-    - within: [home, refuge]
-      latency: {p50: 500us, p99: 2ms}
-    - between: [home, refuge]
-      latency: {p50: 10ms, p99: 20ms}
-  cost: {node-hour: $0.40/h, leaving-cloud: $0.09/GB}
+    - {between: [home, refuge], latency: {p50: 10ms, p99: 20ms}}
+  cost: {leaving-cloud: $0.09/GB}
 
 components:
-  orders:
-    kind: kv-store
-    protocol: ${protocol}
-    runs-on: [primary, standby]
-    primary-backup:
-      lag: ${lag}
-      election-timeout: ${detect}
-      promotion: {operator: true, decision: "${decision}", takes: "${takes}"}
+  dns: {kind: traffic-router, order: [home, refuge], ttl: 10s, health: {every: 5s}}
+  web: {kind: service, servers: {home: 2}, node-hour: $0.10, workers: 50, calls: [orders]}
+  orders: {kind: database, servers: {home: 1, refuge: 1}, node-hour: $0.40}
 
-workload:
-  - name: buyers
-    clients: {refuge: 10}
-    target: orders
-    rate: 40/s
-    keys: {count: 500, pick: uniform}
-    mix: {read: 60%, write: 40%}
-    timeout: 2s
-    retry: {max: 3, attempt-timeout: 500ms}
+designs:
+  backup-restore:
+    components:
+      web: {cold: {servers: {refuge: 2}, takes: 3m}}
+      orders:
+        node-hour: {home: $0.40, refuge: $0.01}   # refuge only stores the backups
+        replication: {lag: 60s}
+        promote: {decision: 60s, takes: 5m}       # restoring 30 GB at 1 Gbit/s takes 4 min
+  pilot-light:
+    components:
+      web: {cold: {servers: {refuge: 2}, takes: 3m}}
+      orders: {replication: async, promote: {decision: 60s, takes: 30s}}
+  warm-standby:
+    components:
+      web: {servers: {refuge: 1}}
+      orders: {replication: async, promote: {decision: 60s, takes: 30s}}
+  active-active:
+    components:
+      dns: {strategy: latency}
+      web: {servers: {refuge: 2}}
+      orders: {replication: {protocol: multi-leader}}
 
-faults:
-  - id: region-gone                          # no 'for', so the outage is permanent
-    at: 2m
-    inject: region-outage
-    region: home
+workload: {name: buyers, target: dns, clients: {internet: 10}, rate: 10/s, keys: 100000, timeout: 2s}
+
+faults: {id: cloud-gone, at: 150s, inject: cloud-outage, cloud: aws}   # no 'for', so it is permanent
 
 expect:
-  - that: rpo <= 65s
-  - that: rpo >= 1s                          # writes since the last backup are lost
-    when: {strategy: backup-restore}
-  - that: rpo <= 3s
-    unless: {strategy: backup-restore}
-  - that: rto >= 6m                          # detection, decision and five minutes to restore
-    when: {strategy: backup-restore}
-  - that: rto <= 7m
-  - that: rto <= 3m
-    when: {strategy: pilot-light}
-  - that: rto <= 45s
-    when: {strategy: warm-standby}
-  - that: rto <= 2s
-    when: {strategy: active-active}
-  - that: cost < $400
-    unless: {strategy: active-active}
-  - that: cost > $550                        # both regions always run at full size
-    when: {strategy: active-active}
+  # The last backup was taken at 120 s. The operator needs 60 s to decide and 5 min to restore.
+  - {that: 28s < rpo <= 30s and 360s < rto < 380s, when: {design: backup-restore}}
+  - {that: rpo < 1s, unless: {design: backup-restore}}
+  # Three checks take 10 to 17 s, and the servers 3 min. Checks and the TTL then add up to 25 s.
+  - {that: 190s < rto < 225s, when: {design: pilot-light}}
+  - {that: 90s < rto < 100s, when: {design: warm-standby}}
+  - {that: rto < 30s, when: {design: active-active}}
+  # A month has 730 hours, at $0.61, $1.00, $1.10 and $1.20. Traffic adds a few dollars.
+  - {that: $445 < cost < $455, when: {design: backup-restore}}
+  - {that: $730 < cost < $740, when: {design: pilot-light}}
+  - {that: $803 < cost < $813, when: {design: warm-standby}}
+  - {that: $876 < cost < $886, when: {design: active-active}}
 
 report:
-  compare: {by: strategy}
   store: lean

@@ -39,7 +39,7 @@ workload:
     clients: {big: 3, small: 3}
     target: store
     rate: 100/s
-    keys: {count: 20, pick: uniform}
+    keys: 20
     mix: {read: 60%, write: 40%}
     timeout: 1s
 
@@ -50,9 +50,7 @@ faults:
     inject: partition
     groups: [[big], [small]]
 
-check:
-  - history: people
-    models: [linearizable]
+check: linearizable
 
 expect:
   - that: availability(region=big) >= 75%
@@ -65,8 +63,8 @@ expect:
     when: {protocol: multi-leader}
   - that: converged within 5s
     after: cut
-  - that: history(people) is linearizable       # this and the next one fail for multi-leader
-  - that: lost_writes == 0
+  - history(people) is linearizable             # this and the next one fail for multi-leader
+  - lost_writes == 0
 
 report:
   store: lean

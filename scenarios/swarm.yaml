@@ -32,7 +32,7 @@ workload:
     clients: {lab: 6}
     target: store
     rate: 100/s
-    keys: {count: 8, pick: uniform}
+    keys: 8
     mix: {read: 50%, write: 45%, cas: 5%}
     timeout: 1s
     retry: {max: 3, attempt-timeout: 250ms}
@@ -42,9 +42,9 @@ swarm: {at: 3s}
 liveness: {heal-at: 30s, must-progress-within: 5s}
 
 expect:
-  - that: history(clerks) is linearizable
-  - that: lost_writes == 0
-  - that: converged within 14s
+  - history(clerks) is linearizable
+  - lost_writes == 0
+  - converged within 14s
 
 reached: [leader-elected]
 

@@ -93,7 +93,7 @@ public sealed class EndTriggerTests
     }
 
     [Theory]
-    [InlineData("ends-upon: new-leader", "'ends-upon' requires 'for'")]
+    [InlineData("ends-upon: new-leader, every: 5s", "'every' requires 'for'")]
     [InlineData("for: 1s, ends-upon: new-leeder", "unknown trigger 'new-leeder'")]
     [InlineData("for: 1s, ends-upon: tested healed", "unknown trigger 'tested healed'")]
     [InlineData("for: 1s, ends-upon: new-leader", "can never end early, because no component has a leader")]

@@ -102,7 +102,7 @@ internal static class Course
             "Repeat the outage with five seeds to get confidence intervals and see which differences are significant."
         )
         {
-            CustomFollowUpCommand = "simlab compare scenarios/dr-strategies.yaml --by strategy --seeds 5",
+            CustomFollowUpCommand = "simlab compare scenarios/dr-strategies.yaml --baseline warm-standby",
         },
         new(
             "hot-shard",

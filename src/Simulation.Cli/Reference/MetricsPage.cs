@@ -32,7 +32,7 @@ internal static class MetricsPage
         }
 
         string aggregates = MarkdownTable.Codes(
-            Enum.GetNames<Aggregate>().Select(name => name.ToLowerInvariant())
+            Aggregates.Names
         );
         return new ReferencePage(
             "metrics.md",

@@ -25,7 +25,7 @@ public sealed record NodeSite(string Name, Place Place)
 {
     /// <summary>Returns whether a name refers to this node, or to its zone, region or cloud.</summary>
     public bool IsIn(string name) =>
-        name == Name || name == Place.Zone || name == Place.Region || name == Place.Cloud;
+        name == Name || Place.IsIn(name);
 
     internal static NodeSite Of(Node node) => new(node.Name, node.Place);
 }

@@ -63,6 +63,22 @@ internal sealed class LoadBracket(double writtenRate)
                 / busiest.Utilization
             : null;
 
+    /// <summary>
+    /// Returns the load of a point, or the limit by the utilization law if that is lower. The queues of a short run
+    /// hide an overload of a few percent.
+    /// </summary>
+    public static double CarriedRateOf(LoadPoint point) =>
+        (
+            from resource in point.Outcome.Resources
+            let busy = BottleneckFinder.LimitingUtilization(resource)
+            where resource is { Size: > 0, Jobs: > 0 } && busy >= BottleneckFinder.Saturated
+            // The centres of the first and last thirds are two thirds of the run apart.
+            let unserved = 1.5 * Math.Max(0, resource.Queue.Last - resource.Queue.First) / resource.Jobs
+            select point.Requests / point.Outcome.Length.TotalSeconds / (busy * (1 + unserved))
+        )
+            .Append(point.Rate)
+            .Min();
+
     /// <summary>Adds a point, which replaces an earlier one for the same load.</summary>
     public void Add(LoadPoint point)
     {

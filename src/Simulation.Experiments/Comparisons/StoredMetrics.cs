@@ -103,7 +103,7 @@ internal sealed class StoredMetrics
         List<StoredSeries> matching = _series.FindAll(one =>
             one.Metric == call.Metric && call.Filters.All(one.Labels.Contains)
         );
-        string statistic = call.Aggregate?.ToString().ToLowerInvariant() ?? "";
+        string statistic = call.Aggregate?.Name ?? "";
         List<double> values =
         [
             .. matching

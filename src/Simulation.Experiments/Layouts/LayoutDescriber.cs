@@ -46,6 +46,7 @@ internal sealed class LayoutDescriber(Survivor survivor, TrialPlan plan, LayoutR
             )
             {
                 Tiers = tiers,
+                Design = DesignText.Of(Proposal.Written, _cell),
                 Losses = [.. Losses()],
                 Cost = tiers.All(one => one.Cost is not null)
                     ? _healthy.Cost! with

@@ -40,6 +40,9 @@ internal sealed class Proposal(
     Edit? setting
 ) : IEquatable<Proposal>
 {
+    /// <summary>The design as written.</summary>
+    public ScenarioCell Written => cell;
+
     public IReadOnlyList<TierSize> Sizes => sizes;
 
     public Edit? Setting => setting;
@@ -124,14 +127,9 @@ internal sealed class Proposal(
             .. InstanceCounts(),
             .. setting is null ? Array.Empty<Edit>() : [setting],
         ];
-        if (OwnServers.AreIn(cell.Stages!.Translated))
+        if (sizes is not [{ Tier.IsWhole: true } whole] || OwnServers.AreIn(cell.Stages!.Translated))
         {
-            return new([.. sizes.SelectMany(size => ServerEdits.Of(cell, size)), .. further]);
-        }
-
-        if (sizes is not [{ Tier.IsWhole: true } whole])
-        {
-            return new([.. new TierDraft(cell, sizes).Edits, .. further]);
+            return new([.. ServerEdits.Of(cell, sizes), .. further]);
         }
 
         LayoutDraft draft = new(cell);

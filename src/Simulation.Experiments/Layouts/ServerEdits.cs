@@ -1,65 +1,183 @@
+using Simulation.Components.Placement;
 using Simulation.Experiments.Variations;
+using Simulation.Kernel.Options;
 using Simulation.Kernel.Topologies;
+using Simulation.Language.Options;
 using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
 using Simulation.Scenarios.Yaml;
 
 namespace Simulation.Experiments.Layouts;
 
-/// <summary>Writes the size of a tier as the <c>servers</c> of one component, which the others share.</summary>
-internal static class ServerEdits
+/// <summary>Writes the size of each tier as the <c>servers</c> of one component, which the others share.</summary>
+internal sealed class ServerEdits
 {
-    public static IEnumerable<Edit> Of(ScenarioCell cell, TierSize size)
-    {
-        ScenarioDocument written = new(cell.Stages!.Translated);
-        string PathOf(PlannedComponent component) => $"components.{component.Name}.{OwnServers.Key}";
+    private readonly ScenarioCell _cell;
+    private readonly ScenarioDocument _written;
+    private readonly NodeSite[] _nodes;
+    private readonly List<Edit> _edits = [];
 
-        PlannedComponent[] placed = [.. size.Tier.Components.Where(one => OwnServers.AreOffered(one.Kind))];
-        if (
-            (Array.Find(placed, one => written.Find(PathOf(one)) is not null) ?? placed.FirstOrDefault())
-            is not { } owner
-        )
+    /// <summary>The settings and faults that name places, by their paths.</summary>
+    private readonly (string Path, YamlNode Value)[] _references;
+
+    /// <summary>The server that replaces each node that a setting or a fault names.</summary>
+    private readonly Dictionary<string, string> _successors = new(StringComparer.Ordinal);
+
+    private ServerEdits(ScenarioCell cell)
+    {
+        (_cell, _written, _nodes) = (cell, new(cell.Stages!.Translated), [.. new LayoutDraft(cell).Nodes]);
+        _references =
+        [
+            .. from setting in Sites.SettingsOf(cell)
+            where !cell.Components.Any(one => setting.Setting.Path == LayoutDraft.RunsOnPath(one.Name))
+            select (setting.Setting.Path, setting.Value),
+            .. from fault in cell.Faults
+            from option in OptionProperty.Of(fault.Options.GetType())
+            where option.Attribute.Names is NameKind.Node or NameKind.Place
+            let path = $"faults.{fault.Id}.{option.Key}"
+            where _written.Find(path) is not null
+            select (path, _written.Find(path)!),
+        ];
+    }
+
+    public static List<Edit> Of(ScenarioCell cell, IReadOnlyList<TierSize> sizes)
+    {
+        ServerEdits draft = new(cell);
+        HashSet<string> unclaimed = [.. draft._references.SelectMany(one => NamesIn(one.Value))];
+        HashSet<string> kept = [];
+        foreach (TierSize size in sizes.OrderBy(one => one.Tier.NamedNodes is []))
         {
-            yield break;
+            if (draft.OwnerOf(size.Tier) is { } owner)
+            {
+                draft.Resize(size, owner, unclaimed);
+            }
+            else
+            {
+                kept.UnionWith(size.Tier.NamedNodes);
+            }
         }
 
-        (string Site, int Count)[] counts =
+        draft.KeepOnly([.. kept, .. unclaimed]);
+        return
         [
-            .. size.Counts.SelectMany(site => SitesOf(cell, size.Tier, site.Key, site.Value)),
+            .. draft._edits,
+            .. from one in draft._references
+            where NamesIn(one.Value).Any(draft._successors.ContainsKey)
+            select Edit.At(
+                one.Path,
+                ResolvedYamlWriter.WriteFlow(MovedFaults.Rename(one.Value, draft._successors))
+            ),
         ];
-        bool isWritten = written.Find(PathOf(owner)) switch
+    }
+
+    private static IEnumerable<string> NamesIn(YamlNode value) =>
+        value is YamlList list ? list.Items.SelectMany(NamesIn) : LayoutDraft.NamesIn(value);
+
+    private static string PathOf(PlannedComponent component) =>
+        $"components.{component.Name}.{OwnServers.Key}";
+
+    /// <summary>Returns the component that gets the servers, or null if all run on a single node.</summary>
+    private PlannedComponent? OwnerOf(Tier tier) =>
+        tier
+            .Components.Where(one => OwnServers.AreOffered(one.Kind))
+            .MinBy(one => _written.Find(PathOf(one)) is null);
+
+    /// <param name="unclaimed">The names in use that no tier has taken over yet.</param>
+    private void Resize(TierSize size, PlannedComponent owner, HashSet<string> unclaimed)
+    {
+        (string Region, string Site, int Count)[] counts =
+        [
+            .. size.Counts.SelectMany(region => SitesOf(size.Tier, region.Key, region.Value)),
+        ];
+        YamlNode? before = _written.Find(PathOf(owner));
+        bool isPlain = before is YamlScalar && counts is [var only] && only.Site == only.Region
+            && _nodes.All(node => node.Place.Region == only.Region);
+
+        // A design merges maps, so a site that loses its servers needs a count of 0.
+        IEnumerable<string> entries = counts
+            .Select(one => (one.Site, one.Count))
+            .UnionBy((before as YamlMap)?.Keys.Select(site => (Site: site, Count: 0)) ?? [], one => one.Site, StringComparer.Ordinal)
+            .Select(one => $"{ScenarioDocument.Quote(one.Site)}: {one.Count}");
+        Set(PathOf(owner), isPlain ? $"{size.Total}" : $"{{{string.Join(", ", entries)}}}");
+
+        ILookup<string, string> servers = (
+            from one in counts
+            from index in Enumerable.Range(0, one.Count)
+            select (one.Region, Name: OwnServers.NameOf(owner.Name, isPlain ? "" : one.Site, index))
+        ).ToLookup(one => one.Region, one => one.Name, StringComparer.Ordinal);
+        foreach (PlannedComponent other in size.Tier.Components.Except([owner]))
         {
-            YamlMap map => map.Entries.Count == counts.Length
-                && counts.All(one => (map[one.Site] as YamlScalar)?.Text == $"{one.Count}"),
-            YamlScalar total => counts is [var only] && total.Text == $"{only.Count}",
-            _ => false,
-        };
-        if (!isWritten)
-        {
-            yield return Edit.At(
-                PathOf(owner),
-                $"{{{string.Join(", ", counts.Select(one => $"{ScenarioDocument.Quote(one.Site)}: {one.Count}"))}}}"
+            Set(
+                LayoutDraft.RunsOnPath(other.Name),
+                Tier.HasOneNode(other)
+                    ? ScenarioDocument.Quote(servers.First().First())
+                    : LayoutDraft.ListOf([owner.Name])
             );
         }
 
-        foreach (string path in placed.Except([owner]).Select(one => LayoutDraft.RunsOnPath(one.Name)))
+        FindSuccessors(size.Tier, servers, unclaimed);
+    }
+
+    /// <summary>A node keeps its position within its region if it can, so that a standby does not lead.</summary>
+    private void FindSuccessors(Tier tier, ILookup<string, string> servers, HashSet<string> unclaimed)
+    {
+        foreach (
+            IGrouping<string, NodeSite> region in _nodes
+                .Where(node => tier.NamedNodes is [] || tier.NamedNodes.Contains(node.Name, StringComparer.Ordinal))
+                .GroupBy(node => node.Place.Region, StringComparer.Ordinal)
+        )
         {
-            if (!LayoutDraft.NamesIn(written.Find(path)).SequenceEqual([owner.Name], StringComparer.Ordinal))
+            List<string> free = [.. servers[region.Key]];
+            foreach ((int index, NodeSite node) in region.Index())
             {
-                yield return Edit.At(path, LayoutDraft.ListOf([owner.Name]));
+                // The node of a tier that has left the region is gone, and the loader says so.
+                if ((free is not [] || tier.NamedNodes is not []) && unclaimed.Remove(node.Name) && free is not [])
+                {
+                    string server = free.Find(one => one == servers[region.Key].ElementAtOrDefault(index)) ?? free[^1];
+                    free.Remove(server);
+                    if (server != node.Name)
+                    {
+                        _successors[node.Name] = server;
+                    }
+                }
             }
         }
     }
 
-    /// <summary>Returns a region, or its zones if the tier may use only some.</summary>
-    private static IEnumerable<(string, int)> SitesOf(ScenarioCell cell, Tier tier, string name, int count)
+    /// <summary>Removes the other nodes that the regions list, so that they are not billed.</summary>
+    private void KeepOnly(HashSet<string> names)
     {
-        var region = cell.Options.Topology.Regions.First(one => one.Key == name).Value;
+        foreach (string region in _cell.Options.Topology.Regions.Select(one => one.Key))
+        {
+            string path = $"topology.regions.{region}.nodes";
+            string[] kept =
+            [
+                .. _nodes.Where(node => node.Place.Region == region).Select(node => node.Name).Where(names.Contains),
+            ];
+            if (_written.Find(path) is not null || (kept is not [] && !OwnServers.AreIn(_written.Root)))
+            {
+                Set(path, kept is [] ? "0" : LayoutDraft.ListOf(kept));
+            }
+        }
+    }
+
+    private void Set(string path, string value)
+    {
+        if (_written.Find(path) is not { } before || ResolvedYamlWriter.WriteFlow(before) != value)
+        {
+            _edits.Add(Edit.At(path, value));
+        }
+    }
+
+    /// <summary>Returns a region, or its zones if the tier may use only some.</summary>
+    private IEnumerable<(string, string, int)> SitesOf(Tier tier, string name, int count)
+    {
+        var region = _cell.Options.Topology.Regions.First(one => one.Key == name).Value;
         Place[] places = tier.PlacesIn(name, region);
         return places.Length >= region.Zones.Count
-            ? [(name, count)]
+            ? [(name, name, count)]
             : TierSize
                 .Spread(tier, Array.ConvertAll(places, one => $"{name}/{one.Zone}"), count)
-                .Counts.Select(one => (one.Key, one.Value));
+                .Counts.Select(one => (name, one.Key, one.Value));
     }
 }

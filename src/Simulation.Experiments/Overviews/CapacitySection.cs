@@ -60,7 +60,7 @@ internal sealed class CapacitySection(OverviewDesigns designs, bool hasChart)
 
     private static OverviewCell CellOf(DesignCapacity design)
     {
-        double? rate = design.Sustained?.Rate;
+        double? rate = design.Sustained is { } point ? LoadBracket.CarriedRateOf(point) : null;
         return design.Verdict switch
         {
             CapacityVerdict.Found => new("found", rate, $"{Figures.Approximate(rate!.Value, digits: 2)}/s"),

@@ -163,6 +163,6 @@ internal sealed class AssumedLocations(ScenarioCell cell)
     public IEnumerable<string> NodesIn(string place) =>
         TopologyBuilder
             .NodesOf(cell.Options.Topology)
-            .Where(node => node.Name == place || TopologyBuilder.IsIn(node.Place, place))
+            .Where(node => node.Name == place || node.Place.IsIn(place))
             .Select(node => node.Name);
 }

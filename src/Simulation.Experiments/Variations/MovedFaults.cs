@@ -69,7 +69,8 @@ internal sealed class MovedFaults(PlacedDesign written, PlacedDesign layout)
             _ => place.Cloud,
         };
 
-    private static YamlNode Rename(YamlNode node, Dictionary<string, string> names) =>
+    /// <summary>Replaces names in a value or in nested lists.</summary>
+    public static YamlNode Rename(YamlNode node, Dictionary<string, string> names) =>
         node switch
         {
             YamlList list => list with { Items = [.. list.Items.Select(one => Rename(one, names))] },
@@ -92,7 +93,8 @@ internal sealed class MovedFaults(PlacedDesign written, PlacedDesign layout)
         // Several regions can have a zone of one name, so a fault may name both.
         IReadOnlyList<string> regions = level == "zone" ? ((NodeTarget)fault.Options).Regions : [];
         bool IsHit(Place place) =>
-            NameAt(level, place) == hit && (regions is [] || regions.Contains(place.Region));
+            (level == "zone" ? place.IsInZone(hit) : NameAt(level, place) == hit)
+            && (regions is [] || regions.Contains(place.Region));
         string Describe(Place place) => regions is [] ? NameAt(level, place) : $"{place.Region}/{place.Zone}";
 
         IEnumerable<Place> others = layout

@@ -47,11 +47,11 @@ internal static class Sites
 /// <summary>A written setting of a component that names places, such as its primary.</summary>
 internal sealed class PlaceSetting(Setting setting)
 {
-    private readonly YamlNode _value = ((YamlList)ScenarioDocument.ParseValue($"[{setting.Value}]")).Items[0];
-
     public Setting Setting => setting;
 
-    public string[] Names => [.. LayoutDraft.NamesIn(_value)];
+    public YamlNode Value { get; } = ((YamlList)ScenarioDocument.ParseValue($"[{setting.Value}]")).Items[0];
+
+    public string[] Names => [.. LayoutDraft.NamesIn(Value)];
 
     /// <summary>Returns the edit that exchanges two places, or nothing if the setting names neither.</summary>
     public IEnumerable<Edit> Exchange(string one, string other)
@@ -65,7 +65,7 @@ internal sealed class PlaceSetting(Setting setting)
             [
                 Edit.At(
                     setting.Path,
-                    _value is YamlList ? LayoutDraft.ListOf(names) : ScenarioDocument.Quote(names[0])
+                    Value is YamlList ? LayoutDraft.ListOf(names) : ScenarioDocument.Quote(names[0])
                 ),
             ];
     }

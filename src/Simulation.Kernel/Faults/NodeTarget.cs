@@ -90,7 +90,7 @@ public abstract record NodeTarget : IValidatedOptions
     [Option("How many of the matching nodes are selected.")]
     public TargetMode Mode { get; init; } = TargetMode.All;
 
-    [Option("The number of nodes to select with mode: fixed.", Min = "1", Default = "1")]
+    [Option("The number of nodes to select with mode: fixed.", Min = "1", Default = "1", SuggestedFor = "count")]
     public int? Value { get; init; }
 
     [Option(
@@ -103,6 +103,9 @@ public abstract record NodeTarget : IValidatedOptions
 
     /// <summary>Whether the fault may be meant for other designs, and so gets no synonym for a standby.</summary>
     internal bool HasLiteralRoles { get; init; }
+
+    /// <summary>The component that a selected node must run, or null for any.</summary>
+    private protected virtual string? Host => null;
 
     /// <inheritdoc/>
     public virtual IEnumerable<(string Key, string Message)> Validate()
@@ -170,6 +173,8 @@ public abstract record NodeTarget : IValidatedOptions
         return (!node.IsClient || (Selects && Clients == ClientFate.Struck))
             && (!node.IsImplicit || Roles.Count > 0 || (Selects && Mode == TargetMode.All))
             && (Shards.Count == 0 || node.Processes.Any(IsInSelectedShard))
+            && (Host is null || ComponentProcesses.Of(world, Host).All.Any(process =>
+                    process.Node == node && (roles is [] || Roles.Contains(FaultTrigger.Role) || roles.Any(role => world.Roles.Has(process, role)))))
             && IsInSelectedPlace(node);
     }
 
@@ -177,13 +182,13 @@ public abstract record NodeTarget : IValidatedOptions
     internal bool IsInSelectedPlace(Node node) =>
         Allows(Nodes, node.Name)
         && Allows(Regions, node.Place.Region)
-        && Allows(Zones, node.Place.Zone)
+        && (Zones.Count == 0 || Zones.Any(node.Place.IsInZone))
         && Allows(Clouds, node.Place.Cloud);
 
     /// <summary>Returns <see cref="Roles"/> in the terms of the processes that the other keys select.</summary>
     internal string[] RolesIn(World world)
     {
-        IEnumerable<ProcessRef> scope = this is IReplicaTarget { Service: { } service }
+        IEnumerable<ProcessRef> scope = ((this as IReplicaTarget)?.Service ?? Host) is { } service
             ? ComponentProcesses.Of(world, service).All
             : world.Processes;
         scope = scope.Where(one =>

@@ -48,7 +48,8 @@ internal sealed record PartitionOptions : NodeTarget
     [Option(
         "The groups of regions, zones, clouds or nodes that cannot reach each other. A node that is "
             + "in no group can reach all nodes. A zone includes only the clients that 'clients' puts in that zone.",
-        Names = NameKind.Place
+        Names = NameKind.Place,
+        SuggestedFor = "between"
     )]
     public IReadOnlyList<IReadOnlyList<string>> Groups { get; init; } = [];
 

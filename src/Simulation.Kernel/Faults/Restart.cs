@@ -4,7 +4,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>restart</c> fault.</summary>
-internal sealed record RestartOptions : NodeTarget
+internal sealed record RestartOptions : HostTarget
 {
     [Option("How long a node stays down.")]
     public SimDuration Takes { get; init; } = 1.Seconds;

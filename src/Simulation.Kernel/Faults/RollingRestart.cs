@@ -6,7 +6,7 @@ using Simulation.Kernel.Time;
 namespace Simulation.Kernel.Faults;
 
 /// <summary>The options of the <c>rolling-restart</c> fault.</summary>
-internal sealed record RollingRestartOptions : NodeTarget
+internal sealed record RollingRestartOptions : HostTarget
 {
     [Option("How long each node stays down.")]
     public SimDuration Takes { get; init; } = 1.Seconds;

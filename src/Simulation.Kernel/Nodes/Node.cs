@@ -316,11 +316,7 @@ public sealed class Node
     }
 
     /// <summary>Returns whether the name is that of this node or of its region, zone or cloud.</summary>
-    public bool IsIn(string name) =>
-        string.Equals(name, Name, StringComparison.Ordinal)
-        || string.Equals(name, Place.Region, StringComparison.Ordinal)
-        || string.Equals(name, Place.Zone, StringComparison.Ordinal)
-        || string.Equals(name, Place.Cloud, StringComparison.Ordinal);
+    public bool IsIn(string name) => name == Name || Place.IsIn(name);
 
     internal void Add(ProcessRef process) => _processes.Add(process);
 

@@ -288,8 +288,7 @@ public sealed class Topology
     private string FreeName(string name, Place place, bool isClient)
     {
         // Faults select locations by name too, so a client must not have the name of one that it is not in.
-        bool IsNamed(Place location) =>
-            name == location.Region || name == location.Zone || name == location.Cloud;
+        bool IsNamed(Place location) => location.IsIn(name);
         while (_nodesByName.ContainsKey(name) || (isClient && !IsNamed(place) && _places.Exists(IsNamed)))
         {
             name += isClient ? "-client" : "-own";

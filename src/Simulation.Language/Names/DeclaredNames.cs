@@ -96,7 +96,11 @@ internal sealed class DeclaredNames(YamlMap root, KindCatalog kinds)
         kind switch
         {
             NameKind.Region => [.. _regions.Select(region => region.Key)],
-            NameKind.Zone => [.. _regions.SelectMany(region => region.Value.Zones).Distinct()],
+            NameKind.Zone =>
+            [
+                .. _regions.SelectMany(region => region.Value.Zones),
+                .. _regions.SelectMany(region => region.Value.Zones, (region, zone) => $"{region.Key}/{zone}"),
+            ],
             NameKind.Cloud =>
             [
                 .. _regions.Select(region => region.Value.Cloud).Where(cloud => cloud.Length > 0).Distinct(),

@@ -26,6 +26,9 @@ internal sealed record BindContext
     /// <summary>Top-level keys of the map that the caller reads itself, such as <c>kind</c>.</summary>
     public IReadOnlyList<string> IgnoredKeys { get; init; } = [];
 
+    /// <summary>The record that declares the <see cref="IgnoredKeys"/>, for suggestions, or null.</summary>
+    public Type? SharedOptions { get; init; }
+
     /// <summary>Returns the declared names of a kind. If null, names are not validated.</summary>
     public Func<NameKind, IReadOnlyList<string>>? NamesOf { get; init; }
 

@@ -406,7 +406,10 @@ internal sealed class OptionsBinder
         bool isTypo = known.Any(other => Suggestion.Distance(key.Text, other) <= 1);
         string owner = ownerName is null ? "here" : $"of {ownerName}";
         string? topic = ownerName?.StartsWith('\'') == true ? ownerName.Trim('\'') : _context.Topic;
-        string? suggestion = (isTypo ? null : KeySuggestions.SuggestNestedKey(type, key.Text, entry.Value))
+        string? Nested(Type? record) =>
+            isTypo || record is null ? null : KeySuggestions.SuggestNestedKey(record, key.Text, entry.Value);
+        string? suggestion = Nested(type)
+            ?? Nested(_context.SharedOptions)
             ?? KeySuggestions.SuggestOtherKind(_context.Kinds, type, map, key.Text)
             ?? Suggestion.DidYouMean(key.Text, known)
             ?? (

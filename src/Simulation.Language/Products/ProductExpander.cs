@@ -63,7 +63,8 @@ internal sealed class ProductExpander(KindCatalog kinds, ProblemList problems)
                         {
                             Nodes = nodes,
                         },
-                        _promotedByOperator.Contains(name)
+                        _promotedByOperator.Contains(name),
+                        problems
                     ),
                     product with
                     {

@@ -1,5 +1,6 @@
 using Simulation.Components.Placement;
 using Simulation.Language.Names;
+using Simulation.Language.Problems;
 using Simulation.Language.Yaml;
 
 namespace Simulation.Language.Products;
@@ -13,8 +14,6 @@ internal static class RemoteStandbys
     private static readonly string[] OwnLayout =
     [
         "replicas",
-        "shards",
-        "replication.factor",
         "replication.ack-across",
         $"{Protocol}.sync-backups",
         $"{Protocol}.members",
@@ -24,13 +23,13 @@ internal static class RemoteStandbys
 
     /// <summary>Adds <c>primary-backup.remote</c> if a component has standbys at home and elsewhere.</summary>
     /// <param name="hasOperator">Whether the file's <c>promote</c> has a <c>decision</c>.</param>
-    public static YamlMap Add(YamlMap component, NamedProduct product, bool hasOperator)
+    public static YamlMap Add(YamlMap component, NamedProduct product, bool hasOperator, ProblemList problems)
     {
         int? size = product.Model.RegionalSize;
         if (
             (!hasOperator && size is null)
             || OwnLayout.Any(key => component.At(key) is not null)
-            || HasTiers(component, product)
+            || component.WithDefaults(product.KeysFor(component)).At($"{Protocol}.regions") is not null
         )
         {
             return component;
@@ -45,7 +44,7 @@ internal static class RemoteStandbys
         NodeSite[] ordered = [.. nodes.OrderBy(node => primary is null || !node.IsIn(primary))];
         NodeSite[] local = Array.FindAll(ordered, node => node.Place.Region == ordered[0].Place.Region);
         NodeSite[] remote = [.. nodes.Except(local)];
-        if (local.Length < (size ?? 2) || remote is [])
+        if (remote is [] || !CanSeparate(component, product, hasOperator, (local, remote), problems))
         {
             return component;
         }
@@ -80,11 +79,51 @@ internal static class RemoteStandbys
             : component;
     }
 
-    /// <summary>Such a store has its own rules for other regions, or cannot keep its arbiter in one.</summary>
-    private static bool HasTiers(YamlMap component, NamedProduct product) =>
-        component.WithDefaults(product.KeysFor(component))[Protocol] is not YamlMap section
-        || (section["regions"] ?? section["shared-storage"]) is not null
-        || section.Options().Text("arbiter.location") == "primaries";
+    /// <summary>Returns whether the rule applies. Reports a store that would need it, but cannot have it.</summary>
+    private static bool CanSeparate(
+        YamlMap component,
+        NamedProduct product,
+        bool hasOperator,
+        (NodeSite[] Local, NodeSite[] Remote) nodes,
+        ProblemList problems
+    )
+    {
+        (NodeSite[] local, NodeSite[] remote) = nodes;
+        if (product.Model.RegionalSize is { } size && local.Length < size)
+        {
+            problems.Error(
+                ProblemCode.DoesNotFit,
+                product.Entry.Value.Span,
+                $"{product.Model.Title} uses {size} servers in its primary's region, "
+                    + $"but has {local.Length} in '{local[0].Place.Region}'",
+                $"give it {size} there, or name another region in 'primary'"
+            );
+            return false;
+        }
+
+        YamlMap whole = component.WithDefaults(product.KeysFor(component));
+        bool isDivided = (component["shards"] ?? component.At("replication.factor")) is not null;
+        bool isFixed =
+            whole.At($"{Protocol}.shared-storage") is not null
+            || whole.Options().Text($"{Protocol}.arbiter.location") == "primaries";
+
+        // Replicas are spread over the regions, so a group has a local standby only if it has more than regions.
+        int regions = 1 + remote.DistinctBy(node => node.Place.Region, StringComparer.Ordinal).Count();
+        int replicas = whole.Options().Count("replication.factor") ?? local.Length + remote.Length;
+        if (hasOperator && local.Length > 1 && (isFixed || isDivided) && (!isDivided || replicas > regions))
+        {
+            problems.Error(
+                ProblemCode.Ambiguous,
+                component.At($"{Protocol}.promotion.decision")!.Span,
+                "'promote.decision' may describe every failover, or only one to another region, which is not "
+                    + $"modelled for {(isFixed ? product.Model.Title : "'shards' or a count of replicas")}",
+                $"for every failover, write '{Protocol}: {{promotion: {{operator: true, decision: ...}}}}'; "
+                    + "for the other region, remove 'promote' and add the fault 'inject: promote'"
+            );
+        }
+
+        return local.Length > 1 && !isFixed && !isDivided;
+    }
 
     private static YamlMap WithRemoteOperator(YamlMap section)
     {

@@ -16,6 +16,16 @@ internal static class ResolvedYamlWriter
     /// <summary>Returns the YAML text, which ends with a line feed.</summary>
     public static string Write(YamlNode root) => Write(root, null);
 
+    /// <summary>Returns a node on one line, with brackets around its maps and lists.</summary>
+    public static string WriteFlow(YamlNode node) =>
+        node switch
+        {
+            YamlMap map =>
+                $"{{{string.Join(", ", map.Entries.Select(one => $"{WriteFlow(one.Key)}: {WriteFlow(one.Value)}"))}}}",
+            YamlList list => $"[{string.Join(", ", list.Items.Select(WriteFlow))}]",
+            YamlScalar => FormatInline(node),
+        };
+
     /// <summary>Returns the text, with the given comment lines after the entries of each map.</summary>
     internal static string Write(YamlNode root, Comments? comments)
     {

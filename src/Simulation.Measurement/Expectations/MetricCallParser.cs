@@ -9,22 +9,7 @@ namespace Simulation.Measurement.Expectations;
 /// </summary>
 internal static class MetricCallParser
 {
-    private static readonly (string Name, Aggregate Aggregate)[] Aggregates =
-    [
-        ("p50", Aggregate.P50),
-        ("p90", Aggregate.P90),
-        ("p95", Aggregate.P95),
-        ("p99", Aggregate.P99),
-        ("p999", Aggregate.P999),
-        ("max", Aggregate.Max),
-        ("min", Aggregate.Min),
-        ("mean", Aggregate.Mean),
-        ("count", Aggregate.Count),
-        ("rate", Aggregate.Rate),
-    ];
-
     private const string WorkloadKey = "workload";
-    private const StringComparison IgnoreCase = StringComparison.OrdinalIgnoreCase;
 
     /// <summary>The filter keys that may be omitted, as in <c>lost_writes(orders)</c>.</summary>
     private static readonly string[] PositionalFilterKeys = [WorkloadKey, "fault"];
@@ -49,14 +34,13 @@ internal static class MetricCallParser
             return null;
         }
         var filters = new List<(ExpressionToken Key, ExpressionToken Value)>();
-        Aggregate? aggregate = null;
         ExpressionToken metricName = name;
-        int function = Array.FindIndex(Aggregates, known => name.Text.Equals(known.Name, IgnoreCase));
+        Aggregate? aggregate = Aggregates.Find(name.Text);
         if (cursor.TakeIf("("))
         {
             // Treat an unknown name as an aggregate unless a filter follows the parenthesis.
             bool takesMetric =
-                function >= 0 || (vocabulary.Metric(name.Text) is null && !cursor.IsFilterNext);
+                aggregate is not null || (vocabulary.Metric(name.Text) is null && !cursor.IsFilterNext);
             if (takesMetric && !ParseAggregateArgument(cursor, filters, out metricName))
             {
                 return null;
@@ -71,14 +55,13 @@ internal static class MetricCallParser
             {
                 return null;
             }
-            aggregate = function >= 0 ? Aggregates[function].Aggregate : null;
         }
-        else if (function >= 0 && Aggregates[function].Aggregate <= Aggregate.P999)
+        else if (aggregate?.Percentile is not null)
         {
             // A percentile alone is one of the latency.
-            (aggregate, metricName) = (Aggregates[function].Aggregate, name with { Text = "latency" });
+            metricName = name with { Text = "latency" };
         }
-        else if (function >= 0)
+        else if (aggregate is not null)
         {
             cursor.ReportExpected("'('", $"write {name.Text}(latency)");
             return null;
@@ -87,7 +70,7 @@ internal static class MetricCallParser
         {
             return null;
         }
-        bool isUnknownAggregate = function < 0 && metricName.Offset != name.Offset;
+        bool isUnknownAggregate = aggregate is null && metricName.Offset != name.Offset;
         if (isUnknownAggregate)
         {
             ReportUnknownAggregate(cursor, vocabulary, name);
@@ -108,7 +91,7 @@ internal static class MetricCallParser
         cursor.ReportName(
             name,
             $"unknown aggregate '{name.Text}'",
-            MetricNames(vocabulary).Concat(Aggregates.Select(known => known.Name))
+            MetricNames(vocabulary).Concat(Aggregates.Names)
         );
 
     private static MetricDefinition? FindMetric(

@@ -78,11 +78,6 @@ internal static class MeasuredValue
         }
         return aggregate switch
         {
-            Aggregate.P50 => Percentile(measured, 500, unit),
-            Aggregate.P90 => Percentile(measured, 900, unit),
-            Aggregate.P95 => Percentile(measured, 950, unit),
-            Aggregate.P99 => Percentile(measured, 990, unit),
-            Aggregate.P999 => Percentile(measured, 999, unit),
             Aggregate.Max => Quantity.Of(
                 unit,
                 peaks?.At(count - 1) ?? (measured.AreSorted ? samples[^1] : samples.Max())
@@ -90,7 +85,7 @@ internal static class MeasuredValue
             Aggregate.Min => Quantity.Of(unit, peaks?.At(0) ?? samples.Min()),
             Aggregate.Mean => new Quantity(unit, samples.Sum(sample => (decimal)sample), samples.Count),
             Aggregate.Count => Quantity.Of(unit, count),
-            _ => throw new InvalidOperationException($"aggregate {aggregate}"),
+            _ => Percentile(measured, (int)aggregate, unit),
         };
     }
 

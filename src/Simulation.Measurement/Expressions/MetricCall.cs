@@ -17,22 +17,23 @@ public sealed record MetricCall(
 }
 
 /// <summary>A function that reduces samples to one number. Percentiles use the nearest-rank method.</summary>
+/// <remarks>Each value from 1 to 999 is the percentile of so many thousandths, even if it has no name.</remarks>
 public enum Aggregate
 {
     /// <summary>The median.</summary>
-    P50,
+    P50 = 500,
 
     /// <summary>The 90th percentile.</summary>
-    P90,
+    P90 = 900,
 
     /// <summary>The 95th percentile.</summary>
-    P95,
+    P95 = 950,
 
     /// <summary>The 99th percentile.</summary>
-    P99,
+    P99 = 990,
 
     /// <summary>The 99.9th percentile.</summary>
-    P999,
+    P999 = 999,
 
     /// <summary>The largest sample.</summary>
     Max,

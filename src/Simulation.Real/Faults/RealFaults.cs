@@ -72,7 +72,7 @@ internal static class RealFaults
     /// <summary>Returns the fault's kind or key that real systems do not support, or null if there is none.</summary>
     public static (string Name, string Suggestion)? FindUnsupported(PlannedFault fault) =>
         !IsSupported(fault.Kind) ? (fault.Kind.Name, "supported faults: " + string.Join(", ", SupportedNames))
-        : fault.Options is IReplicaTarget { Service: not null }
+        : fault.Options is IReplicaTarget { Service: not null } or HostTarget { Service: not null }
             ? ("service", "select the servers with 'nodes'")
         : null;
 

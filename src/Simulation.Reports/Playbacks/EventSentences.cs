@@ -79,6 +79,7 @@ internal static class EventSentences
         ["replica-ejected"] = (StoryTone.Plain, "A caller on {0} ejects a failing replica"),
         ["replica-replaced"] = (StoryTone.Change, "A replica{1} is replaced"),
         ["scaled"] = (StoryTone.Change, "The autoscaler{1} scales {2}"),
+        ["cold-servers-started"] = (StoryTone.Change, "Cold servers{1} start to serve"),
         ["controller-elected"] = (StoryTone.Change, "{0} is elected controller{1}"),
         ["controller-stepped-down"] = (StoryTone.Change, "{0} steps down as controller{1}"),
         ["in-sync-shrunk"] = (StoryTone.Plain, "A replica{1} leaves the in-sync set"),

@@ -189,7 +189,12 @@ internal sealed class SurvivalDocument(VariationReport report, SurvivalReport su
                 LayoutTables.Losses(figures.Losses),
                 .. NotesOf(figures),
                 new Paragraph(DescribeRepeat(figures)),
-                new CodeLine("Repeat:", layout.Change.Repeat),
+                new CodeLine("Repeat:", layout.Change.Repeat)
+                {
+                    In = layout.Change.IsAnswer ? Formats.Full : Formats.All,
+                },
+                new Paragraph(figures.Design is [] ? "The file already has this layout." : "Paste this as a design:"),
+                figures.Design is [] ? null : new Listing(figures.Design),
                 new Paragraph(layout.Shared is { } shared ? DescribeShared(shared) : null),
             ]
         );

@@ -92,6 +92,9 @@ internal sealed record LayoutFigures(IReadOnlyList<SiteNodes> Sites, string? Set
     /// <summary>The tiers. There is one if all components share their nodes.</summary>
     public IReadOnlyList<TierFigures> Tiers { get; init; } = [];
 
+    /// <summary>The lines of YAML that turn the design as written into this layout.</summary>
+    public IReadOnlyList<string> Design { get; init; } = [];
+
     public IReadOnlyList<LossFigures> Losses { get; init; } = [];
 
     /// <summary>The loader's warnings about the layout.</summary>

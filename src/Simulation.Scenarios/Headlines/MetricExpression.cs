@@ -49,7 +49,7 @@ internal sealed record MetricExpression(MetricCall Call, MetricUnit Unit)
             }
 
             string name = Call.Metric.Replace('_', ' ').Replace("rto", "RTO").Replace("rpo", "RPO");
-            string aggregate = Call.Aggregate is { } known ? known.ToString().ToLowerInvariant() + " " : "";
+            string aggregate = Call.Aggregate is { } known ? known.Name + " " : "";
             return aggregate + name + FilterSuffix;
         }
     }

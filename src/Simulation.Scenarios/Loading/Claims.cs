@@ -76,15 +76,7 @@ internal static class Claims
             Component = Filter("component"),
             Objective = Filter("slo") ?? Filter("alert"),
             IsPartial = call.Filters.Any(one => one.Key != "workload"),
-            Percentile = call.Aggregate switch
-            {
-                Aggregate.P50 => 50,
-                Aggregate.P90 => 90,
-                Aggregate.P95 => 95,
-                Aggregate.P99 => 99,
-                Aggregate.P999 => 99.9,
-                _ => null,
-            },
+            Percentile = (double?)call.Aggregate?.Percentile,
         };
     }
 

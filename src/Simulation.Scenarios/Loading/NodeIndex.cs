@@ -1,3 +1,4 @@
+using Simulation.Components.Placement;
 using Simulation.Kernel.Topologies;
 using Simulation.Language.Format;
 
@@ -16,6 +17,7 @@ internal sealed class NodeIndex(TopologyOptions topology)
                     {
                         node.Item.Name,
                         node.Item.Place.Zone,
+                        node.Item.Place.FullName(),
                         node.Item.Place.Region,
                         node.Item.Place.Cloud,
                     },

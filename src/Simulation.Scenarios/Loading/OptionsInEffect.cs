@@ -10,7 +10,10 @@ internal static class OptionsInEffect
 {
     /// <summary>Returns those of a record that is neither a component nor a workload.</summary>
     public static IEnumerable<OptionVisit> Of(object record, YamlNode? node) =>
-        Without([], OptionWalk.All.Of(record, node));
+        OptionWalk
+            .All.Of(record, node)
+            // The loader fills this in from 'servers', which are listed instead.
+            .Where(visit => visit.Unmet is null && visit.Lineage.All(one => one.Option.Key != OwnServers.ByNode));
 
     /// <summary>Returns those of a component.</summary>
     /// <param name="node">The component with the keys of its product.</param>

@@ -15,6 +15,7 @@ internal sealed class OwnServers
     public const string Key = "servers";
     public const string RunsOn = "runs-on";
     public const string Cold = "cold";
+    public const string ByNode = "by-node";
 
     private readonly BindContext _context;
     private readonly ServerSites _sites;
@@ -47,13 +48,18 @@ internal sealed class OwnServers
         && options.Any(option => option.Key == RunsOn && option.Type != typeof(string))
         && !options.Any(option => Keys.ContainsKey(option.Key));
 
+    /// <summary>Returns the name of a server.</summary>
+    /// <param name="site">Its key in <c>servers</c>, or an empty string for a plain count.</param>
+    public static string NameOf(string owner, string site, int index) =>
+        FormattableString.Invariant($"{$"{owner}-{site.Replace('/', '-')}".TrimEnd('-')}-{index + 1}");
+
     /// <summary>Returns the scenario without the <see cref="Keys"/>.</summary>
     public static YamlMap Expand(YamlMap root, BindContext context)
     {
         bool Offers(YamlMap component) => component.KindIn(context.Kinds) is { } kind && AreOffered(kind);
 
         root = root.ChangeEach("components", one =>
-            Offers(one) ? WithoutConflicts(one, context.Problems) : one
+            Offers(one) ? ServerKeyCheck.WithoutGuesses(ServerKeyCheck.WithoutConflicts(one, context.Problems), context) : one
         );
         if (!ComponentsOf(root).Any(one => Offers(one.Map) && one.Map[Key] is not null))
         {
@@ -74,57 +80,6 @@ internal sealed class OwnServers
         from entry in (root["components"] as YamlMap)?.Entries ?? []
         where entry.Value is YamlMap
         select (entry.Key, (YamlMap)entry.Value);
-
-    /// <summary>A design or a change that sets one of <c>servers</c> and <c>runs-on</c> removes the other.</summary>
-    private static YamlMap WithoutConflicts(YamlMap component, ProblemList problems)
-    {
-        if (component.EntryOf(Key) is { } own && component.EntryOf(RunsOn) is { } shared)
-        {
-            int lead = KeySpellings.PrecedenceOf(own) - KeySpellings.PrecedenceOf(shared);
-            if (lead == 0)
-            {
-                problems.Error(
-                    ProblemCode.DuplicateKey,
-                    shared.Key.Span,
-                    "'servers' and 'runs-on' both place the component",
-                    "keep one of them"
-                );
-            }
-
-            bool IsReplaced(YamlEntry one) =>
-                (Keys.ContainsKey(one.Key.Text) || one.Key.Text == Cold)
-                && KeySpellings.PrecedenceOf(one) < KeySpellings.PrecedenceOf(shared);
-            component =
-                lead >= 0
-                    ? component.Without(RunsOn)
-                    : component with
-                    {
-                        Entries = [.. component.Entries.Where(one => !IsReplaced(one))],
-                    };
-        }
-
-        YamlEntry[] orphans =
-        [
-            .. component.Entries.Where(one =>
-                component[Key] is null
-                && (
-                    Keys.ContainsKey(one.Key.Text)
-                    || (one.Key.Text == Cold && (one.Value as YamlMap)?[Key] is not null)
-                )
-            ),
-        ];
-        foreach (YamlScalar key in orphans.Select(one => one.Key))
-        {
-            problems.Error(
-                ProblemCode.DoesNotFit,
-                key.Span,
-                $"'{key.Text}' requires 'servers'",
-                key.Text == Cold ? "add 'servers'" : $"add 'servers', or set '{key.Text}' on the region"
-            );
-        }
-
-        return orphans.Aggregate(component, (map, one) => map.Without(one.Key.Text));
-    }
 
     private static YamlList NamesOf(YamlNode source, IEnumerable<Server> servers) =>
         new(source.Span, [.. servers.Select(one => one.Name)]);
@@ -230,8 +185,8 @@ internal sealed class OwnServers
         {
             Value =
                 settings.Entries is [] ? map
-                : map["by-node"] is null ? map.WithDefault("by-node", settings)
-                : map.Change("by-node", own => (own as YamlMap)?.WithDefaults(settings) ?? own),
+                : map[ByNode] is null ? map.WithDefault(ByNode, settings)
+                : map.Change(ByNode, own => (own as YamlMap)?.WithDefaults(settings) ?? own),
         };
     }
 
@@ -281,7 +236,7 @@ internal sealed class OwnServers
 
         int warm = _servers.Count;
         AddAll(name, component, counts, isCold: true);
-        cold = WithoutConflicts(cold, _context.Problems);
+        cold = ServerKeyCheck.WithoutConflicts(cold, _context.Problems);
         return _servers.Count == warm
             ? component.Without(Cold)
             : component.Change(Cold, _ =>
@@ -289,7 +244,7 @@ internal sealed class OwnServers
             );
     }
 
-    /// <summary>Reports a product that needs an exact number of servers in its primary's region.</summary>
+    /// <summary>Reports a product that would leave a server idle in its primary's region.</summary>
     private void CheckRegionalSize(YamlScalar name, YamlMap component, List<Server> servers)
     {
         string? primary = component.Options().Text("primary-backup.primary");
@@ -302,8 +257,7 @@ internal sealed class OwnServers
         int count = servers.Count(one => one.Region == home);
         if (
             NamedProduct.Of(component, _context.Kinds)?.Model is { RegionalSize: { } size } model
-            && count > 0
-            && count != size
+            && count > size
             && component["shards"] is null
         )
         {
@@ -361,11 +315,10 @@ internal sealed class OwnServers
     )
     {
         (YamlScalar key, ServerSite? site, int count) = group;
-        string prefix = $"{name.Text}-{key.Text.Replace('/', '-')}".TrimEnd('-');
         int earlier = isCold ? _servers.Count(one => one.Owner == name.Text && one.Site == key.Text) : 0;
         foreach (int index in Enumerable.Range(earlier, site is null ? 0 : count))
         {
-            YamlScalar node = key with { Text = FormattableString.Invariant($"{prefix}-{index + 1}") };
+            YamlScalar node = key with { Text = NameOf(name.Text, key.Text, index) };
             if (!_owners.TryAdd(node.Text, $"'{name.Text}'"))
             {
                 _context.Problems.Error(

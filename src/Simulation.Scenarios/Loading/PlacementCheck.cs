@@ -263,5 +263,5 @@ internal sealed class PlacementCheck(TopologyOptions topology, ProblemList probl
     }
 
     private static bool IsIn((string Name, Place Place) node, IReadOnlyList<string> places) =>
-        places.Any(place => place == node.Name || TopologyBuilder.IsIn(node.Place, place));
+        places.Any(place => place == node.Name || node.Place.IsIn(place));
 }

@@ -115,28 +115,24 @@ internal static class TopologyBuilder
     /// <summary>Returns the written ends of a link, in the direction of a pair that it matches.</summary>
     private static (string Source, string Target) EndsOf(LinkOptions link, Place source, Place target) =>
         link.Between is not [string one, string other] ? (link.From!, link.To!)
-        : IsIn(source, one) && IsIn(target, other) ? (one, other)
+        : source.IsIn(one) && target.IsIn(other) ? (one, other)
         : (other, one);
 
     private static bool Matches(LinkOptions link, Place source, Place target)
     {
         if (link is { From: { } from, To: { } to })
         {
-            return IsIn(source, from) && IsIn(target, to);
+            return source.IsIn(from) && target.IsIn(to);
         }
 
         if (link.Between.Count == 2)
         {
-            return (IsIn(source, link.Between[0]) && IsIn(target, link.Between[1]))
-                || (IsIn(source, link.Between[1]) && IsIn(target, link.Between[0]));
+            return (source.IsIn(link.Between[0]) && target.IsIn(link.Between[1]))
+                || (source.IsIn(link.Between[1]) && target.IsIn(link.Between[0]));
         }
 
-        return link.Within.Any(name => IsIn(source, name) && IsIn(target, name));
+        return link.Within.Any(name => source.IsIn(name) && target.IsIn(name));
     }
-
-    /// <summary>Returns whether a place is in the zone, region or cloud called <paramref name="name"/>.</summary>
-    public static bool IsIn(Place place, string name) =>
-        place.Region == name || place.Cloud == name || place.Zone == name;
 
     private static LinkProfile CreateLinkProfile(LinkOptions link, Distribution latency) =>
         new()

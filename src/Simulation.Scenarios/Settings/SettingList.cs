@@ -59,15 +59,6 @@ internal sealed class SettingList
             _ => [(YamlScalar)node],
         };
 
-    private static string Format(YamlNode node) =>
-        node switch
-        {
-            YamlMap map =>
-                $"{{{string.Join(", ", map.Entries.Select(one => $"{Format(one.Key)}: {Format(one.Value)}"))}}}",
-            YamlList list => $"[{string.Join(", ", list.Items.Select(Format))}]",
-            _ => ResolvedYamlWriter.Write(node).TrimEnd('\n'),
-        };
-
     private IEnumerable<Setting> OfComponent(SettingPosition position, PlannedComponent component)
     {
         var final = (YamlMap)position.Final!;
@@ -77,7 +68,7 @@ internal sealed class SettingList
         IEnumerable<Setting> ofVendor =
             from setting in product?.Settings ?? []
             let key = position.At(setting.Name)
-            let value = key.Final is null ? named!.ValuesOf(final).DefaultOf(setting) : Format(key.Final)
+            let value = key.Final is null ? named!.ValuesOf(final).DefaultOf(setting) : ResolvedYamlWriter.WriteFlow(key.Final)
             let created = Create(key with { Written = source[setting.Name] }, value)
             select created with
             {
@@ -113,7 +104,7 @@ internal sealed class SettingList
     private IEnumerable<Setting> OfServers(SettingPosition servers) =>
         from position in servers.Written is YamlMap sites ? sites.Keys.Select(servers.At) : [servers]
         where position is { Written: YamlScalar, Final: null }
-        select Create(position, Format(position.Written!)) with
+        select Create(position, ResolvedYamlWriter.WriteFlow(position.Written!)) with
         {
             Help = OwnServers.Keys[OwnServers.Key],
             Domain = ValueDomain.Counts,
@@ -158,7 +149,6 @@ internal sealed class SettingList
             let nodes = position.At("nodes")
             from setting in OfRecord(position, OptionsInEffect.Of(region.Value, position.Final))
             // A change cannot address a region of the default topology.
-            where !setting.Path.StartsWith(position.At("by-node").Path, StringComparison.Ordinal)
             select position.Written is null
             || (setting.Path == nodes.Path && OwnServers.AreIn(_cell.Stages!.Translated))
                 ? setting with
@@ -201,7 +191,7 @@ internal sealed class SettingList
         }
 
         IEnumerable<string> names = list
-            .Items.Select(Format)
+            .Items.Select(ResolvedYamlWriter.WriteFlow)
             .Union(
                 Enumerable
                     .Range(count + 1, count + 2)
@@ -321,7 +311,7 @@ internal sealed class SettingList
             return OfDormant(position, option);
         }
 
-        string value = position.Final is null ? option.DescribeValue(visit.Value) : Format(position.Final);
+        string value = position.Final is null ? option.DescribeValue(visit.Value) : ResolvedYamlWriter.WriteFlow(position.Final);
         Setting setting = OptionMarks.AddTo(Create(position, value), option, position);
         return
         [

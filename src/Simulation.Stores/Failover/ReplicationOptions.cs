@@ -36,7 +36,9 @@ internal record ReplicationOptions
             + "The standbys catch up with every batch. To keep them a fixed time behind, set "
             + "primary-backup.shipping-delay. With remote standbys, and in aurora-global, it applies only "
             + "to the other regions. "
-            + "Without a product, it implies 'mode: async'."
+            + "Without a product, it implies 'mode: async'. As the period of backups, it goes with the time "
+            + "of a restore in 'promote.takes'.",
+        SuggestedFor = "backup"
     )]
     public Distribution? Lag { get; init; }
 

@@ -24,7 +24,9 @@ internal static class RegionChecks
         {
             return new(
                 Path,
-                "replication in two tiers does not support shards",
+                topology.Shards > 1
+                    ? "replication in two tiers does not support shards"
+                    : "replication in two tiers cannot be resharded, as a database without 'isolation' can",
                 "use 'kind: kv-store', or one shard with 'isolation'"
             );
         }

@@ -56,7 +56,7 @@ internal static class RaftLayout
             options.Layout is null,
             ["replication.factor"],
             $"because {ChoosesNodes}",
-            "set the counts in 'raft.layout'"
+            "count its nodes in 'servers', or set the counts in 'raft.layout'"
         );
 
     /// <summary>Returns the number of replicas that serve reads, or null if the layout does not fit.</summary>

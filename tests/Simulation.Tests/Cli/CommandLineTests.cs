@@ -147,7 +147,7 @@ public sealed class CommandLineTests : IDisposable
     [Fact]
     public void Compare_rejects_a_single_design()
     {
-        int exit = Run("compare", Scenario("eventual"), "--by", "consistency", "--seeds", "2");
+        int exit = Run("compare", Scenario("eventual"), "--by", "consistency", "--seeds", "2", "-o", "json");
 
         Assert.Equal((int)ExitCode.WrongCommand, exit);
         Assert.Contains("one design only", _error.ToString(), StringComparison.Ordinal);

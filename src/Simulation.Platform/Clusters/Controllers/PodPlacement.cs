@@ -13,7 +13,7 @@ internal sealed record SchedulingRule(PlacementOptions Spread, IReadOnlyList<str
     public bool Allows(string node, Place place) =>
         Places.Count == 0
         || Places.Any(name =>
-            name == node || name == place.Zone || name == place.Region || name == place.Cloud
+            name == node || place.IsIn(name)
         );
 }
 

@@ -16,6 +16,8 @@ public sealed class ExpectationEvaluatorTests
     [Theory]
     [InlineData("p50(latency) == 500ms", Judgement.Held, "500ms")]
     [InlineData("p99(latency) == 990ms", Judgement.Held, "990ms")]
+    [InlineData("p75(latency) == 750ms", Judgement.Held, "750ms")]
+    [InlineData("P99.5 == 995ms", Judgement.Held, "995ms")]
     [InlineData("p999(latency) == 999ms", Judgement.Held, "999ms")]
     [InlineData("max(latency) < 1s", Judgement.Failed, "1s")]
     [InlineData("min(latency) != 1ms", Judgement.Failed, "1ms")]

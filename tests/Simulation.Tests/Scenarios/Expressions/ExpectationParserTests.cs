@@ -161,7 +161,6 @@ public sealed class ExpectationParserTests
         "'lost_writes' is a single value, so p99 does not apply",
         "write lost_writes"
     )]
-    [InlineData("lost_writes = 0", 12, 1, "expected a comparison, but found '='", "write ==")]
     [InlineData(
         "lost_writes",
         11,
