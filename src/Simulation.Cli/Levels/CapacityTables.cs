@@ -163,7 +163,7 @@ internal static class CapacityTables
         int median = Median(seeds).Rate;
         int deviation = seeds.Max(one => Math.Abs(one.Rate - median));
         return median == 0
-            ? $"under {ThroughputSearch.RateMin}"
+            ? "none"
             : Figures.Count(median) + (deviation == 0 ? "" : $" ±{100 * deviation / median}%");
     }
 }

@@ -24,9 +24,8 @@ internal static class LevelMethod
             + "nodes. With one replica down, the last replica is lost before the load starts, and the others "
             + "share the clients evenly. Writes that need all replicas then fail at any load.";
 
-        yield return $"A rate is sustained if at most {ThroughputSearch.QueueMax} jobs"
-            + " wait at any node or link near the end of the run, 99% of the operations get a reply, and p99 latency "
-            + $"is at most {ThroughputSearch.LatencyMax}. The rates that are tried are 4.4% apart.";
+        yield return "The search is that of 'simlab compare'. A rate is sustained if no queue keeps growing, 99% of "
+            + $"the operations get a reply, and p99 latency is at most {ThroughputSearch.LatencyMax}.";
         yield return "A replica has one read index request in flight, as in etcd, so a linearizable read may first "
             + "wait for the previous request. That request costs no CPU time"
             + ", which favors these reads: etcd publishes 76% of the local read rate for them. "

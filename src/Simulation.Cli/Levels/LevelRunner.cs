@@ -43,17 +43,19 @@ internal sealed class LevelRunner(ILaboratory laboratory, Level level, ulong see
     /// <param name="measuresLoad">Whether to measure the queues instead of checking the history.</param>
     /// <exception cref="CommandFailure">The level cannot use the topology.</exception>
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
-    public RunResult Run(ScenarioDocument scenario, bool measuresLoad = false)
+    public RunResult Run(ScenarioDocument scenario, bool measuresLoad = false) =>
+        Plan(scenario, scenario.Find("seed") is null ? seed : null, measuresLoad)
+            .Run(options with { RecordsCauses = false }) ?? throw new OperationCanceledException();
+
+    /// <summary>Loads a scenario, with another seed or else its own.</summary>
+    /// <exception cref="CommandFailure">The level cannot use the topology.</exception>
+    public PlannedRun Plan(ScenarioDocument scenario, ulong? other, bool measuresLoad = false)
     {
         ScenarioSource source = new() { Path = "levels.yaml", MeasuresLoad = measuresLoad };
-        LoadedScenario loaded = laboratory.Load(DerivedRuns.SourceOf(source, scenario) with { Seed = seed });
-        if (loaded.Found.FirstOrDefault(one => one.Severity == ProblemSeverity.Error) is { } error)
-        {
-            throw Failure(error.Message);
-        }
-
-        return loaded.Runs[0].Run(options with { RecordsCauses = false })
-            ?? throw new OperationCanceledException();
+        LoadedScenario loaded = laboratory.Load(DerivedRuns.SourceOf(source, scenario) with { Seed = other });
+        return loaded.Found.FirstOrDefault(one => one.Severity == ProblemSeverity.Error) is { } error
+            ? throw Failure(error.Message)
+            : loaded.Runs[0];
     }
 
     /// <summary>Returns the error for a topology on which the level cannot be measured.</summary>

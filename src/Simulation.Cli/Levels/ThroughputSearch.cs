@@ -1,6 +1,10 @@
 using Simulation.Components.Stores.Raft;
 using Simulation.Experiments.Capacity;
+using Simulation.Experiments.Runs;
+using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Time;
+using Simulation.Language.Yaml;
+using Simulation.Reports.Capacity;
 using Simulation.Reports.Throughput;
 using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
@@ -19,53 +23,49 @@ internal sealed record LevelCapacity(LevelSetup Setup, ulong Seed, ThroughputCur
     public int? Calculated => CapacityFormula.RateOf(Setup) is { } rate ? (int)Math.Round(rate) : null;
 }
 
-/// <summary>
-/// Finds the highest rate that a setup sustains. The criterion is the length of the queues, so that it does not
-/// depend on the round-trip times.
-/// </summary>
+/// <summary>Measures a setup with the capacity search of <c>simlab compare</c>.</summary>
 internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
 {
-    public const int QueueMax = 50;
-    public const int RateMin = 25;
-
-    /// <summary>The rates form a geometric scale, whose steps are 4.4% apart.</summary>
-    private const int StepsPerDoubling = 16;
-    private const double AvailabilityMin = 0.99;
+    /// <summary>Below this rate, a short run has too few operations for a p99.</summary>
+    private const int FirstRate = 100;
 
     /// <summary>The utilization of the least busy replica from which all count as saturated.</summary>
     private const double EvenUtilization = 0.85;
 
-    private readonly SortedDictionary<int, ThroughputPoint> _pointByStep = [];
-    private readonly Dictionary<int, string> _bottleneckByStep = [];
+    private static readonly CapacityOptions Options = new(null, new Ratio(10_000), LatencyMax, null)
+    {
+        IsRough = true,
+        AbortsMax = Ratio.One,
+    };
+
+    /// <summary>The figures of each run, by the outcome under which the search knows it.</summary>
+    private readonly Dictionary<LoadOutcome, (ThroughputPoint Point, string Bottleneck)> _runs = new(
+        ReferenceEqualityComparer.Instance
+    );
 
     public static SimDuration LatencyMax => 2.Seconds;
 
-    /// <summary>Brackets the capacity, and then bisects.</summary>
     /// <param name="estimate">The rate to start from, or null to measure the whole curve.</param>
     /// <param name="addsFaults">Whether to also measure half of the capacity under faults.</param>
     public LevelCapacity Measure(int? estimate, bool addsFaults)
     {
-        // Below 100/s, a short run has too few operations for a p99. Transactions saturate too early to skip that.
-        int step = estimate is null && !setup.Level.IsIsolation ? 2 * StepsPerDoubling : 0;
-        while (RateAt(step + 1) <= estimate)
-        {
-            step++;
-        }
+        // The search waits for the first elections itself.
+        ScenarioDocument written = CreateScenario(estimate ?? FirstRate, seconds: 1).With("warmup", "1s");
+        CapacityFault? loss = written.Find("faults") is YamlList faults
+            ? new("down", () => [.. faults.Items.Cast<YamlMap>()], SimDuration.Zero)
+            : null;
 
-        int stride = estimate is null ? StepsPerDoubling : 1;
-        int low = -1;
-        int? high = null;
-        while (high != low + 1)
-        {
-            (low, high) = IsSustained(step) ? (step, high) : (low, step);
-            step =
-                high is not { } failed ? low + stride
-                : low < 0 ? Math.Max(0, failed - stride)
-                : (low + failed) / 2;
-            stride = Math.Min(2 * stride, StepsPerDoubling);
-        }
+        // Near the limit, the search also uses the next two seeds.
+        DesignSearch search = new(runner.Plan(written, unchecked(3 * runner.Seed)), Options, loss);
+        Complete(search);
+        Complete(estimate is null ? search.StartCurve() : null);
 
-        ThroughputPoint? best = _pointByStep.GetValueOrDefault(low);
+        DesignCapacity found = search.Result(stopReason: null);
+        ThroughputPoint At(LoadPoint point, double rate) =>
+            _runs[point.Outcome].Point with { Asked = (int)Math.Round(rate) };
+        ThroughputPoint? best = found.Sustained is { } low ? At(low, LoadBracket.CarriedRateOf(low)) : null;
+        LoadPoint high = found.Points.FirstOrDefault(point => !point.IsSustained)
+            ?? throw runner.Failure(found.Reason!.TrimEnd('.'));
         return new LevelCapacity(
             setup,
             runner.Seed,
@@ -78,49 +78,35 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
                     setup.ReadPercent
                 ),
                 LatencyMax,
-                [.. _pointByStep.Values],
+                [.. found.Points.Select(point => point == found.Sustained ? best! : At(point, point.Rate))],
                 best,
                 best is not null && addsFaults ? MeasureUnderFaults(best.Asked / 2) : null
             ),
-            _bottleneckByStep[low + 1]
+            _runs[high.Outcome].Bottleneck
         );
     }
 
-    private static int RateAt(int step) =>
-        (int)Math.Round(RateMin * Math.Pow(2, (double)step / StepsPerDoubling));
-
-    /// <summary>
-    /// Returns the length of a trial. Every replica of a quorum store queues requests that are work for all of them,
-    /// so its trial has ten times the requests that the permitted queues hold.
-    /// </summary>
-    private int SecondsAt(int rate) =>
-        setup.Level switch
-        {
-            { IsIsolation: true } => 4,
-            { IsQuorum: true } => Math.Clamp(
-                (int)Math.Ceiling(10.0 * QueueMax * setup.Replicas / rate),
-                2,
-                20
-            ),
-            _ => 2,
-        };
-
-    private bool IsSustained(int step)
+    private void Complete(ILoadSearch? search)
     {
-        int rate = RateAt(step);
-        RunResult run = runner.Run(CreateScenario(rate, SecondsAt(rate)), measuresLoad: true);
-        ThroughputPoint point = _pointByStep[step] = PointOf(rate, run);
-        _bottleneckByStep[step] = BottleneckOf(run, point);
-        return point.Availability >= AvailabilityMin
-            && point.LatencyP99 <= LatencyMax
-            && run.Load!.Resources.All(resource => resource.Queue.Last <= QueueMax);
+        while (search is { IsComplete: false })
+        {
+            search.Record([.. search.NextRuns().Select(one => Sample(one.Scenario))]);
+        }
+    }
+
+    private DerivedOutcome<LoadSample> Sample(ScenarioDocument scenario)
+    {
+        RunResult run = runner.Run(scenario, measuresLoad: true);
+        ThroughputPoint point = PointOf(rate: 0, run);
+        _runs[run.Load!] = (point, BottleneckOf(run, point));
+        return new(LoadSample.Of(run), Problem: null);
     }
 
     private static string BottleneckOf(RunResult run, ThroughputPoint point)
     {
         if (BottleneckFinder.Find(run.Load!)?.Resource is not { } resource)
         {
-            return point.Availability < AvailabilityMin ? "failed operations" : "the latency limit";
+            return 1 - point.Availability > Options.ErrorsMax!.Value.Value ? "failed operations" : "the latency limit";
         }
 
         bool leads = run.Happened.Any(one =>

@@ -90,7 +90,10 @@ internal sealed class ServerEdits
             .. size.Counts.SelectMany(region => SitesOf(size.Tier, region.Key, region.Value)),
         ];
         YamlNode? before = _written.Find(PathOf(owner));
-        bool isPlain = before is YamlScalar && counts is [var only] && only.Site == only.Region
+        bool isPlain = before is not YamlMap
+            && counts is [var only]
+            && only.Site == only.Region
+            && (before is not null || _cell.Options.Topology.Regions.Count == 1)
             && _nodes.All(node => node.Place.Region == only.Region);
 
         // A design merges maps, so a site that loses its servers needs a count of 0.

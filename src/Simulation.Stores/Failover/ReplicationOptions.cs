@@ -78,7 +78,7 @@ internal record ReplicationOptions
     {
         if (
             Lag is { IsConstant: true }
-            && own is { ShippingDelay.Nanoseconds: 0, Remote: null, Regions: null }
+            && own is { ShippingDelay.Nanoseconds: 0, Remote: null, Regions: null, Promotion.Operator: false }
             && WithMode(own).Mode == ReplicationMode.Async
         )
         {

@@ -118,6 +118,75 @@ public sealed class OwnServersTests
             "uses 2 servers"
         );
 
+    [Theory]
+    [InlineData("product: rds-multi-az, runs-on: [east/a, west/a]", "has 1 in 'east'")]
+    [InlineData("product: aurora, promote: {decision: 5m}", "may describe every failover")]
+    [InlineData("product: redis-cluster, replicas: 3, promote: {decision: 5m}", "may describe every failover")]
+    [InlineData("product: vitess, shards: 2, promote: {decision: 5m}", "may describe every failover")]
+    [InlineData("kind: service, price: $1", "write 'node-hour: $1'")]
+    [InlineData("kind: database, backup: 10m", "write 'replication: {lag: 10m}'")]
+    public void A_layout_that_the_product_cannot_have_is_refused(string keys, string message) =>
+        AssertRefused($"components: {{web: {{{keys}}}}}", message);
+
+    /// <summary>Both regions have a zone <c>a</c>, and only the eastern one serves.</summary>
+    [Theory]
+    [InlineData("west/a", "availability == 100%")]
+    [InlineData("east/a", "availability < 60%")]
+    public void A_zone_can_be_named_with_its_region(string zone, string claim) =>
+        AssertHolds(
+            Sites
+                + $$"""
+                components: {web: {kind: service, runs-on: [east/a]} }
+                faults: {at: 5s, inject: zone-outage, zone: {{zone}}}
+                expect: {{claim}}
+                """
+        );
+
+    [Theory]
+    [InlineData("other", "availability == 100%")]
+    [InlineData("web", "availability < 85%")]
+    public void A_restart_selects_the_nodes_of_a_component(string target, string claim) =>
+        AssertHolds(
+            Sites
+                + $$"""
+                components: {web: {kind: service, servers: {east: 1} }, other: {kind: service, servers: {east: 1} } }
+                faults: {at: 3s, inject: restart, target: {{target}}, takes: 4s}
+                expect: {{claim}}
+                """
+        );
+
+    /// <summary>West's clients retry, and the old primary's region returns after the promotion at 70 s.</summary>
+    [SlowFact]
+    public void A_promoted_remote_standby_keeps_serving_when_the_old_region_returns() =>
+        AssertHolds(
+            Sites.MustReplace("10s", "5m").MustReplace("rate: 20/s", "rate: 5/s, retry: {max: 2}")
+                + """
+                components:
+                  web: {product: patroni, servers: {east: 3, west: 1}, promote: {decision: 30s, takes: 10s}}
+                faults: {id: out, at: 30s, for: 2m, inject: region-outage, region: east}
+                expect:
+                  - 40s < rto < 85s
+                  - {that: availability > 99%, during: 200s..300s}
+                  - {that: lost_writes == 0, during: 120s..300s}
+                """
+        );
+
+    /// <summary>The servers are ordered at 60 s instead of 35 s, take 10 s, and need up to 25 s of checks.</summary>
+    [SlowTheory]
+    [InlineData("{id: out, at: 10s, inject: region-outage, region: east}, {at: 5s, for: 55s, inject: control-plane-outage}", "60s < rto < 90s")]
+    [InlineData("{id: out, at: 10s, inject: region-isolated, region: east}", "30s < rto < 75s")]
+    public void Cold_servers_follow_what_the_router_sees(string faults, string claim) =>
+        AssertHolds(
+            Sites.MustReplace("10s", "130s").MustReplace("target: web", "target: dns")
+                + $$"""
+                components:
+                  dns: {kind: traffic-router, order: [east, west], ttl: 5s}
+                  web: {kind: service, servers: {east: 2}, cold: {servers: {west: 2}, takes: 10s} }
+                faults: [{{faults}}]
+                expect: {that: {{claim}}, during: out}
+                """
+        );
+
     [Fact]
     public void No_other_component_runs_on_cold_servers() =>
         AssertRefused(

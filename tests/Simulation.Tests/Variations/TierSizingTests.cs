@@ -252,6 +252,42 @@ public sealed class TierSizingTests
         Assert.Equal("billing", $"{result.Design.GetProperty("limited_by").GetProperty("component")}");
     }
 
+    /// <summary>The fault names the second API server, and the setting the third database server.</summary>
+    [SlowFact]
+    public void The_printed_design_passes_when_pasted_and_replaces_named_nodes()
+    {
+        string file =
+            SurviveResult
+                .Read("systems", "own-servers")
+                .MustReplace("synchronous_mode: true,", "synchronous_mode: true, primary-backup: {primary: p3},")
+            + "faults: [{id: stop, at: 20s, for: 5s, inject: crash, nodes: [w2]}]\n";
+
+        string[] screen = InProcessCli.Run(file, "vary", "-", "--survive", "zone").Output.Split('\n');
+
+        string[] design =
+        [
+            .. screen.SkipWhile(line => !line.Contains("Paste this")).Skip(1).TakeWhile(line => line != ""),
+        ];
+        Assert.Equal(
+            [
+                "components:",
+                "api: {servers: 2}",
+                "db: {primary-backup: {primary: db-3}, servers: 3}",
+                "topology:",
+                "regions: {eu: {nodes: 0}}",
+                "faults:",
+                "stop: {nodes: [api-2]}",
+            ],
+            design.Select(line => line.Trim())
+        );
+        string pasted = $"{file}designs:\n answer:\n{string.Join('\n', design)}\n".MustReplace(
+            "rto < 60s}",
+            "rto < 60s}, {that: cost == $730}"
+        );
+        (int exit, string output, string error) = InProcessCli.Run(pasted, "run", "-", "--no-report");
+        Assert.True(exit == 0, output + error);
+    }
+
     [Fact]
     public void The_screen_has_the_rate_the_tiers_and_each_loss()
     {

@@ -11,7 +11,7 @@ public sealed class ScenarioLimitTests
 {
     [Theory]
     [InlineData(3, 2, "{kind: message-broker, partitions: 100000, replicas: 3}", "600000 partition replicas")]
-    [InlineData(100, 1, "{kind: database, shards: 1024}", "102400 shard replicas")]
+    [InlineData(100, 1, "{kind: database, shards: 1024, replicas: 100}", "102400 shard replicas")]
     [InlineData(3, 3, "{kind: service, replicas: 100000}", "300000 replicas, members and pods")]
     [InlineData(3, 2, "{kind: pipeline, parallel: 1000}", "2000000 channels")]
     [InlineData(5001, 1, "{kind: membership}", "25010001 membership list entries")]
