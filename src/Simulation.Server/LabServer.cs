@@ -5,10 +5,9 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Simulation.Campaigns.Storage;
+using Simulation.Reports;
 using Simulation.Server.Answers;
 using Simulation.Server.Lab;
-using Simulation.Server.Live;
 using Simulation.Server.Playing;
 using Simulation.Server.Runs;
 using Simulation.Server.Starting;
@@ -29,7 +28,7 @@ internal sealed class LabServer : IAsyncDisposable
     private readonly WebApplication _application;
     private readonly OwnerCheck _owner = new();
     private readonly SteppingRoutes _steppingRoutes;
-    private readonly StartedRuns? _startedRuns;
+    private readonly WorkList? _work;
     private readonly StartRoutes? _startRoutes;
 
     private LabServer(
@@ -43,8 +42,8 @@ internal sealed class LabServer : IAsyncDisposable
         _steppingRoutes = stepping;
         if (options.OpenWorkbench is { } workbench)
         {
-            _startedRuns = new StartedRuns(workbench, options.Complain);
-            _startRoutes = new StartRoutes(workbench, _startedRuns, runs);
+            _work = new WorkList(options.Complain);
+            _startRoutes = new StartRoutes(workbench, runs);
         }
     }
 
@@ -105,9 +104,9 @@ internal sealed class LabServer : IAsyncDisposable
         await _application.DisposeAsync().ConfigureAwait(false);
         _steppingRoutes.Dispose();
         _startRoutes?.Dispose();
-        if (_startedRuns is not null)
+        if (_work is not null)
         {
-            await _startedRuns.DisposeAsync().ConfigureAwait(false);
+            await _work.DisposeAsync().ConfigureAwait(false);
         }
     }
 
@@ -120,35 +119,29 @@ internal sealed class LabServer : IAsyncDisposable
         _steppingRoutes.Map(_application);
         _startRoutes?.Map(_application);
         new PlayRoutes(options, runs).Map(_application);
+        WorkRoutes? work = null;
         if (options.OpenWorkbench is { } workbench)
         {
-            new WhatIfRoute(workbench, runs, options.Exercises).Map(_application);
+            work = new(workbench, _work!);
+            work.Map(_application);
+            new WhatIfRoute(workbench, runs, options.Exercises, work).Map(_application);
         }
 
-        LiveFeed feed = new(runs, new CampaignJournal(Path.Combine(options.Root, "campaigns.db")));
-        new SweepRoutes(options, runs, feed).Map(_application);
-        _application.MapRead("/live", (HttpContext context) => StreamLiveFeedAsync(context, feed));
+        SweepList sweeps = new(options.Root);
+        new SweepRoutes(options, runs, sweeps, work).Map(_application);
+
+        // Pages poll, because a browser has only six connections to a server, for all its tabs.
+        _application.MapRead("/status", (HttpContext context, bool results = false) =>
+            JsonResponse.SendAsync(
+                context,
+                new JsonMap()
+                    .With("work", _work?.All.Select(_work.Describe) ?? [])
+                    .With("campaigns", results ? sweeps.Statuses().Select(sweeps.ToJson) : [])
+                    .With("version", results ? runs.Version : null)
+            )
+        );
         _application.MapRead("/assets/{name}", SendAssetAsync);
         _application.MapFallback(ErrorPage.WriteNotFoundAsync);
-    }
-
-    /// <summary>Streams server-sent events until the client disconnects or the server stops.</summary>
-    private async Task StreamLiveFeedAsync(HttpContext context, LiveFeed feed)
-    {
-        if (HttpMethods.IsHead(context.Request.Method))
-        {
-            context.Response.ContentType = "text/event-stream";
-            return;
-        }
-
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(
-            context.RequestAborted,
-            _application.Lifetime.ApplicationStopping
-        );
-        await TypedResults
-            .ServerSentEvents(feed.Follow(end.Token))
-            .ExecuteAsync(context)
-            .ConfigureAwait(false);
     }
 
     private static Task SendAssetAsync(HttpContext context, string name)

@@ -51,9 +51,10 @@ public sealed class Browser : IAsyncLifetime
     /// <param name="isDark">Whether the browser prefers a dark color scheme.</param>
     public async Task<OpenReport> OpenAsync(string address, bool isDark = false)
     {
-        IPage page = await _browser!.NewPageAsync(
-            new BrowserNewPageOptions { ColorScheme = isDark ? ColorScheme.Dark : ColorScheme.Light }
+        IBrowserContext context = await _browser!.NewContextAsync(
+            new() { ColorScheme = isDark ? ColorScheme.Dark : ColorScheme.Light }
         );
+        IPage page = await context.NewPageAsync();
         var open = new OpenReport(page);
         await page.GotoAsync(address);
         return open;

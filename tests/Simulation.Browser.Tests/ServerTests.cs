@@ -60,6 +60,31 @@ public sealed class ServerTests(Browser browser) : IClassFixture<Browser>
     }
 
     [SlowFact]
+    public async Task Ticks_survive_the_filter_and_Back_and_the_older_run_is_the_baseline()
+    {
+        await using ServingProcess lab = new();
+        await lab.SimlabAsync("run", "hello-partition", "--seed", "1", "--set", "protocol=raft");
+        await lab.SimlabAsync("run", "hello-partition", "--seeds", "1..2", "--set", "protocol=multi-leader");
+        await lab.ServeAsync();
+        IPage page = (await browser.OpenAsync(lab.Address)).Page;
+        ILocator boxes = page.Locator("input[name=run]");
+        await boxes.Nth(0).CheckAsync();
+        await boxes.Nth(1).CheckAsync();
+        string run = Path.GetFileName(
+            Directory.GetDirectories(Path.Combine(lab.Folder, "results/hello-partition/latest/runs"))[0]
+        );
+
+        await page.GetByRole(AriaRole.Searchbox).FillAsync(run.Split('-')[0]);
+        await Expect(boxes).ToHaveCountAsync(1);
+        await page.GetByRole(AriaRole.Button, new() { Name = "Compare selected" }).ClickAsync();
+
+        await Expect(page.Locator("[name=baseline] option")).ToHaveCountAsync(2);
+        await Expect(page.Locator("[name=baseline] option[selected]")).ToContainTextAsync("raft");
+        await page.GoBackAsync();
+        await Expect(page.Locator("#ticked")).ToHaveTextAsync("2 selected, of which 1 not in this list");
+    }
+
+    [SlowFact]
     public async Task Keyboard_steps_through_a_run()
     {
         await using ServedRuns runs = await ServedRuns.StartAsync();

@@ -15,20 +15,23 @@ internal sealed class ServingProcess : IAsyncDisposable
     /// <summary>The server's base URL.</summary>
     public string Address { get; private set; } = "";
 
+    /// <summary>The standard output of the latest command.</summary>
+    public string Output { get; private set; } = "";
+
     /// <summary>Runs a <c>simlab</c> command in the working directory and returns its exit code.</summary>
     public async Task<int> SimlabAsync(params string[] arguments)
     {
         using Process simlab = Start(arguments);
-        string stdout = await simlab.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
+        Output = await simlab.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
         await simlab.WaitForExitAsync(TestContext.Current.CancellationToken);
-        TestContext.Current.TestOutputHelper?.WriteLine(stdout);
+        TestContext.Current.TestOutputHelper?.WriteLine(Output);
         return simlab.ExitCode;
     }
 
-    /// <summary>Starts the server on a free port.</summary>
+    /// <summary>Starts the server on a free port, or on the one that it had before.</summary>
     public async Task ServeAsync(params string[] arguments)
     {
-        _server = Start(["serve", "--port", "0", .. arguments]);
+        _server = Start(["serve", "--port", Address == "" ? "0" : $"{new Uri(Address).Port}", .. arguments]);
         string line = (await _server.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken))!;
         Address = line.Split(' ').Single(word => word.StartsWith("http", StringComparison.Ordinal));
     }
@@ -36,17 +39,24 @@ internal sealed class ServingProcess : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
+        await StopAsync();
+        _folder.Delete(recursive: true);
+    }
+
+    /// <summary>Kills the server.</summary>
+    public async Task StopAsync()
+    {
         if (_server is not null)
         {
             _server.Kill(entireProcessTree: true);
             await _server.WaitForExitAsync();
             _server.Dispose();
+            _server = null;
         }
-
-        _folder.Delete(recursive: true);
     }
 
-    private Process Start(string[] arguments)
+    /// <summary>Starts a <c>simlab</c> command in the working directory.</summary>
+    public Process Start(string[] arguments)
     {
         ProcessStartInfo start = SimlabProgram.Command(arguments, Folder);
         start.RedirectStandardError = false;

@@ -49,7 +49,7 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
 
         await Expect(open.Page.Locator("#words")).ToContainTextAsync(new Regex("[1-9]\\d* % .*protocol="));
         await open.Page.WaitForURLAsync(
-            new Regex("/runs/[0-9a-f]+/play$"),
+            new Regex("/runs/[0-9a-f]+/play"),
             new PageWaitForURLOptions { Timeout = 300_000 }
         );
         await Expect(open.Page.Locator("h1")).ToContainTextAsync("which loses writes?");
@@ -65,7 +65,7 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
     {
         await using ServingProcess lab = new();
         await lab.ServeAsync();
-        OpenReport open = await browser.OpenAsync(lab.Address + "new#hello-partition");
+        OpenReport open = await browser.OpenAsync(lab.Address + "new?name=hello-partition");
         ILocator text = open.Page.GetByRole(AriaRole.Textbox, new() { Name = "Scenario" });
         ILocator completions = open.Page.Locator(".cm-tooltip-autocomplete li");
         await Expect(text).ToContainTextAsync("name: hello-partition");
@@ -119,7 +119,7 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
             """;
         await using ServingProcess lab = new();
         await lab.ServeAsync();
-        OpenReport open = await browser.OpenAsync(lab.Address + "new#hello-partition");
+        OpenReport open = await browser.OpenAsync(lab.Address + "new?name=hello-partition");
         ILocator text = open.Page.GetByRole(AriaRole.Textbox, new() { Name = "Scenario" });
         ILocator diagram = open.Page.Locator("#diagram");
         ILocator nodes = diagram.Locator(".chip title");
@@ -146,7 +146,7 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
         await using ServingProcess lab = new();
         await lab.SimlabAsync("new", "script");
         await lab.ServeAsync("--allow-scripts");
-        IPage page = (await browser.OpenAsync(lab.Address + "new#script.yaml")).Page;
+        IPage page = (await browser.OpenAsync(lab.Address + "new?name=script.yaml")).Page;
         ILocator text = page.GetByRole(AriaRole.Textbox, new() { Name = "Scenario" });
         await Expect(page.Locator("#checked")).ToHaveTextAsync("No problems");
 
@@ -160,7 +160,7 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
         await Expect(page.Locator("#checked")).ToHaveTextAsync("No problems");
         await page.Locator("#run").ClickAsync();
 
-        await page.WaitForURLAsync(new Regex("/play$"), new PageWaitForURLOptions { Timeout = 300_000 });
+        await page.WaitForURLAsync(new Regex("/play"), new PageWaitForURLOptions { Timeout = 300_000 });
         await page.Locator("[data-view=Report]").ClickAsync();
         await Expect(page.Locator("body")).ToContainTextAsync("script.edited");
     }
@@ -171,7 +171,7 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
         await using ServingProcess lab = new();
         await lab.SimlabAsync("new", "script");
         await lab.ServeAsync();
-        IPage page = (await browser.OpenAsync(lab.Address + "new#script.yaml")).Page;
+        IPage page = (await browser.OpenAsync(lab.Address + "new?name=script.yaml")).Page;
         await Expect(page.Locator("#problems li")).ToContainTextAsync("--allow-scripts");
 
         // The run must refuse it too, and not only the button.
@@ -180,7 +180,7 @@ public sealed class StartTests(Browser browser) : IClassFixture<Browser>
         await Expect(page.Locator("#said")).ToContainTextAsync("scripts are refused");
     }
 
-    private static async Task ReplaceAsync(ILocator editor, string text)
+    internal static async Task ReplaceAsync(ILocator editor, string text)
     {
         await editor.PressAsync("Control+a");
         await editor.PressAsync("Backspace");

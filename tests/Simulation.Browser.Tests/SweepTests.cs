@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -30,5 +31,36 @@ public sealed class SweepTests(Browser browser) : IClassFixture<Browser>
         await Expect(open.Page.Locator("h1")).ToContainTextAsync("which loses writes?");
         await Expect(open.Page.Locator("body")).ToContainTextAsync("seed 6");
         Assert.Empty(open.ConsoleErrors);
+    }
+
+    [SlowFact]
+    public async Task A_failing_seed_opens_while_the_sweep_runs_and_a_killed_sweep_says_how_to_resume()
+    {
+        await using ServingProcess lab = new();
+        await lab.ServeAsync();
+        using Process sweep = lab.Start(["sweep", "hello-partition", "--seeds", "6..5000", "--jobs", "1"]);
+        try
+        {
+            IPage page = (await browser.OpenAsync(lab.Address)).Page;
+            await Expect(page.Locator(".campaign h3")).ToContainTextAsync("running");
+            ILocator seed = page.Locator("[data-trial]").First;
+            await Expect(seed).ToBeVisibleAsync();
+            string number = await seed.EvaluateAsync<string>(
+                "button => (button.click(), button.textContent)"
+            );
+
+            await Expect(page.Locator(".eyebrow")).ToContainTextAsync("failed");
+            await Expect(page.Locator(".player-card")).ToContainTextAsync($"seed {number}");
+            sweep.Kill(entireProcessTree: true);
+            await page.GoBackAsync();
+
+            await Expect(page.Locator(".campaign h3")).ToContainTextAsync("interrupted");
+            await Expect(page.Locator(".campaign > p .command"))
+                .ToHaveTextAsync("simlab sweep hello-partition --seeds 6..5000");
+        }
+        finally
+        {
+            sweep.Kill(entireProcessTree: true);
+        }
     }
 }

@@ -103,7 +103,7 @@ public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
         await AddFaultAsync(page, "users", "sends twice the load");
         await Expect(faults).ToHaveAttributeAsync("title", new Regex("id: what-if-2"));
         await Button(page, "Save report").ClickAsync();
-        await Expect(page).ToHaveURLAsync(new Regex(@"/report#t=\d+$"));
+        await Expect(page).ToHaveURLAsync(new Regex(@"/report#t=\d+"));
         Assert.Empty(open.ConsoleErrors);
     }
 
@@ -145,14 +145,14 @@ public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
         await Expect(step).ToBeHiddenAsync();
         await Button(page, "Save and step").ClickAsync();
 
-        await Expect(page).ToHaveURLAsync(new Regex(@"/step#t=\d+$"));
+        await Expect(page).ToHaveURLAsync(new Regex(@"/step#t=\d+"));
         await Expect(page.Locator("main")).ToContainTextAsync("what-if-1");
         await page.Locator(".views [data-view=Editor]").ClickAsync();
         await Expect(page.Locator(".cm-content")).ToContainTextAsync("raft");
     }
 
     [SlowFact]
-    public async Task A_rerun_can_be_cancelled_replaced_or_refused_and_a_changed_past_is_reported()
+    public async Task A_rerun_can_be_cancelled_or_refused_and_a_changed_past_is_reported()
     {
         await using ServingProcess lab = new();
         IPage page = (await OpenSmallAsync(lab)).Page;
@@ -176,6 +176,7 @@ public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
         await Expect(status).ToBeEmptyAsync();
         await AddFaultAsync(page, "n1", "crashes");
         await Expect(status.Locator("progress[value]")).ToBeVisibleAsync();
+        await Button(page, "Cancel").ClickAsync();
         Edit("duration: 20h", "duration: 12s");
         Edit("rate: 20/s", "rate: 30/s");
         await AddFaultAsync(page, "n2", "freezes");
@@ -231,12 +232,92 @@ public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
         await Button(page, "Find settings that pass").ClickAsync();
         await Button(page, "Cancel").ClickAsync();
         await Button(page, "Find settings that pass").ClickAsync();
-        await Button(page, "components.api.workers: 2").ClickAsync(new() { Timeout = 120_000 });
+        await Expect(page.Locator(".search-view a[download]")).ToBeVisibleAsync(new() { Timeout = 120_000 });
+        await page.ReloadAsync();
+        await Button(page, "components.api.workers: 2").ClickAsync();
 
         await Expect(page.Locator(".player-card h3"))
             .ToHaveTextAsync(["overloaded, as written", "+ components.api.workers: 2"]);
         await Expect(page.Locator(".player-card.branch")).Not.ToContainTextAsync("Failed");
         Assert.Empty(open.ConsoleErrors);
+    }
+
+    [SlowFact]
+    public async Task A_second_fault_adds_to_a_running_one_and_a_column_shows_its_cards()
+    {
+        await using ServingProcess lab = new();
+        IPage page = (await OpenSmallAsync(lab)).Page;
+        await page.SetViewportSizeAsync(1280, 900);
+        TaskCompletionSource isHeld = new();
+        await page.RouteAsync("**/new/what-if", async route =>
+        {
+            await isHeld.Task;
+            await route.ContinueAsync();
+        });
+
+        await AddFaultAsync(page, "n1", "crashes");
+        await AddFaultAsync(page, "n2", "freezes");
+        isHeld.SetResult();
+
+        ILocator columns = Panel(page).Locator("thead button");
+        await Expect(columns)
+            .ToHaveTextAsync([new Regex("as written"), new("n1 crashes"), new("n2 freezes")]);
+        await columns.Nth(1).ClickAsync();
+        await Expect(page.Locator(".player-card h3"))
+            .ToHaveTextAsync([new Regex("as written"), new("n1 crashes")]);
+    }
+
+    [SlowFact]
+    public async Task A_phone_can_close_the_menu_and_sees_the_progress_of_a_typed_node_count()
+    {
+        await using ServingProcess lab = new();
+        IPage page = (await OpenSmallAsync(lab)).Page;
+        await page.SetViewportSizeAsync(390, 800);
+        await page.Locator("[data-label=n1]").First.ClickAsync();
+        await Button(page, "Close the menu").ClickAsync();
+        await Expect(page.GetByRole(AriaRole.Dialog)).ToBeHiddenAsync();
+        await page.Locator("[data-label=n1]").First.ClickAsync();
+        await page.Locator("[name='topology.regions.West Europe.nodes']").SelectOptionAsync("Other…");
+        await page.GetByLabel("Other value of nodes").FillAsync("7");
+        TaskCompletionSource isHeld = new();
+        await page.RouteAsync("**/new/what-if", async route =>
+        {
+            await isHeld.Task;
+            await route.ContinueAsync();
+        });
+
+        await Button(page, "Run with these changes").ClickAsync();
+
+        // A trial click fails if another element covers the button.
+        await Button(page, "Cancel").ClickAsync(new() { Trial = true });
+        isHeld.SetResult();
+        await Expect(page.Locator(".player-card.branch [data-label=n3]")).ToHaveCountAsync(1);
+        await Expect(page.Locator(".player-card.branch [data-label='West Europe-7']")).ToHaveCountAsync(1);
+    }
+
+    [SlowFact]
+    public async Task The_table_counts_the_failed_requests_of_the_run_and_an_example_loses_its_expectations()
+    {
+        await using ServingProcess lab = new();
+        await lab.ServeAsync();
+        IPage page = (
+            await browser.OpenAsync(lab.Address + "examples/cache-in-front-of-postgres/play#t=2000")
+        ).Page;
+
+        // The warm-up ends at 10 s.
+        await AddFaultAsync(page, "region eu", "goes down", length: "10 s");
+
+        IDownload download = await page.RunAndWaitForDownloadAsync(() => Link(page, "Download").ClickAsync());
+        await download.SaveAsAsync(Path.Combine(lab.Folder, "what-if.yaml"));
+        Assert.DoesNotContain(
+            "expect:",
+            await File.ReadAllTextAsync(Path.Combine(lab.Folder, "what-if.yaml"), Cancel)
+        );
+        Assert.Equal(0, await lab.SimlabAsync("run", "what-if.yaml", "-v"));
+        Match failed = Regex.Match(lab.Output, @"failed requests +([\d,]+)");
+        Assert.True(failed.Success, lab.Output);
+        await Expect(Row(page, "failed requests").Locator("td > :first-child").Last)
+            .ToHaveTextAsync(failed.Groups[1].Value);
     }
 
     internal static async Task ChangeAsync(IPage page, string target, string path, string value)

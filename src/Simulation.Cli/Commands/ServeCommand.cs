@@ -122,8 +122,10 @@ internal sealed class ServeCommand : Command
             parsed.GetValue(_allowScripts)
         );
         using ValidatorProcess rerunner = new(Directory.GetCurrentDirectory(), validator.AllowsScripts);
+        using ValidatorProcess searcher = new(Directory.GetCurrentDirectory(), validator.AllowsScripts);
+        Workbench workbench = new(_laboratory, root, validator, rerunner, searcher);
         using RecreatedEventLog events = new(_shell.Say, validator.AllowsScripts);
-        LabServer server = await OpenAsync(root, validator, rerunner, events, parsed).ConfigureAwait(false);
+        LabServer server = await OpenAsync(root, validator, workbench, events, parsed).ConfigureAwait(false);
         await using (server.ConfigureAwait(false))
         {
             _shell.Out.Write($"simlab is at {server.AddressWithToken}   Press Ctrl+C to stop\n");
@@ -139,7 +141,7 @@ internal sealed class ServeCommand : Command
     private async Task<LabServer> OpenAsync(
         string root,
         ValidatorProcess validator,
-        ValidatorProcess rerunner,
+        Workbench workbench,
         RecreatedEventLog events,
         ParseResult parsed
     )
@@ -165,7 +167,7 @@ internal sealed class ServeCommand : Command
                         Port = port,
                         States = new ReplayProcess(_shell.Say, validator.AllowsScripts),
                         RecreateEvents = events.OpenAsync,
-                        Workbench = isReadOnly ? null : new Workbench(_laboratory, root, validator, rerunner),
+                        Workbench = isReadOnly ? null : workbench,
                         Sweeps = new StoredSweeps(_laboratory, root, validator),
                         Exercises = ExerciseWhatIf.Pages,
                         AddSettings = ScenarioSettings.AddStored,

@@ -73,6 +73,7 @@ internal sealed class ValidatorCommand : Command
                 Diagram = Workbench.Draw(_laboratory, text, design),
             },
             { Text: { } text } => new(Workbench.Check(_laboratory, text), null),
+            { Sweep: { } sweep, Trial: { } trial } => Workbench.LoadTrial(_laboratory, sweep, trial),
             _ => new([], SweepPlan.CellsOf(SweepBrief.ReadOfAnyVersion(request.Sweep!)!, _laboratory)),
         };
 

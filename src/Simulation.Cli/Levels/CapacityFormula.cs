@@ -10,7 +10,7 @@ internal static class CapacityFormula
     public const int WriteMilliseconds = 4;
 
     /// <summary>
-    /// The accepted relative error. It adds one step of the search (4.4%), the overload that the permitted queue hides
+    /// The accepted relative error. It adds one step of the search (4%), the overload that batches and queues hide
     /// in a short run (4%), and two standard deviations of about 1,000 Poisson arrivals at the busiest node (6%).
     /// </summary>
     public const double Tolerance = 0.15;

@@ -45,7 +45,8 @@ internal sealed class LevelRunner(ILaboratory laboratory, Level level, ulong see
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
     public RunResult Run(ScenarioDocument scenario, bool measuresLoad = false) =>
         Plan(scenario, scenario.Find("seed") is null ? seed : null, measuresLoad)
-            .Run(options with { RecordsCauses = false }) ?? throw new OperationCanceledException();
+            .Run(options with { RecordsCauses = false })
+        ?? throw new OperationCanceledException();
 
     /// <summary>Loads a scenario, with another seed or else its own.</summary>
     /// <exception cref="CommandFailure">The level cannot use the topology.</exception>

@@ -62,7 +62,10 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
 
         DesignCapacity found = search.Result(stopReason: null);
         ThroughputPoint At(LoadPoint point, double rate) =>
-            _runs[point.Outcome].Point with { Asked = (int)Math.Round(rate) };
+            _runs[point.Outcome].Point with
+            {
+                Asked = (int)Math.Round(rate),
+            };
         ThroughputPoint? best = found.Sustained is { } low ? At(low, LoadBracket.CarriedRateOf(low)) : null;
         LoadPoint high = found.Points.FirstOrDefault(point => !point.IsSustained)
             ?? throw runner.Failure(found.Reason!.TrimEnd('.'));
@@ -106,7 +109,9 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
     {
         if (BottleneckFinder.Find(run.Load!)?.Resource is not { } resource)
         {
-            return 1 - point.Availability > Options.ErrorsMax!.Value.Value ? "failed operations" : "the latency limit";
+            return 1 - point.Availability > Options.ErrorsMax!.Value.Value
+                ? "failed operations"
+                : "the latency limit";
         }
 
         bool leads = run.Happened.Any(one =>

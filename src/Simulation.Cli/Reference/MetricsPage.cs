@@ -31,9 +31,7 @@ internal static class MetricsPage
             );
         }
 
-        string aggregates = MarkdownTable.Codes(
-            Aggregates.Names
-        );
+        string aggregates = MarkdownTable.Codes(Aggregates.Names);
         return new ReferencePage(
             "metrics.md",
             "Metrics",

@@ -8,39 +8,26 @@ namespace Simulation.Cli.Serving;
 /// <summary>Writes the settings that the what-if menu offers. <c>requests.js</c> describes the fields.</summary>
 internal static class SettingsJson
 {
-    /// <summary>The most controls whose choices are tried in advance. Each attempt loads the scenario.</summary>
-    private const int ProbedMax = 6;
-
     /// <summary>Returns the settings as a JSON array.</summary>
     /// <param name="exercise">The rules that limit the menu, or null if the scenario is no exercise.</param>
     public static string Write(WhatIfScenario scenario, ExerciseWhatIf? exercise = null) =>
-        ArrayOf(exercise?.Offer(scenario) ?? Offered(scenario), control =>
-                ToJson(control, exercise?.ChoicesOf(control) ?? control.Alternatives)
-            )
-            .ToJsonString();
+        ArrayOf(Offered(scenario, exercise), one => ToJson(one.Control, one.Choices)).ToJsonString();
 
     /// <summary>
-    /// Returns the main controls, and the others that the author wrote. An unset mode is not main if the written keys
-    /// rule out all its values.
+    /// Returns the main controls and the others that the author wrote, each with the values that load. An unset mode
+    /// is not main if the written keys rule out all its values.
     /// </summary>
-    public static IEnumerable<Control> Offered(WhatIfScenario scenario)
-    {
-        Control[] offered =
-        [
-            .. Controls.Of(scenario.Cell).Where(one => one.IsMain || one.Source == SettingSource.Written),
-        ];
-        Control[] ruledOut =
-        [
-            .. offered
-                .Where(one =>
-                    one.Source == SettingSource.Default
-                    && one.Alternatives.All(value => one.Domain.Measure(value) is null)
-                )
-                .Take(ProbedMax)
-                .Where(one => !one.Alternatives.Any(value => scenario.Accepts(one.Path, value))),
-        ];
-        return offered.Select(one => ruledOut.Contains(one) ? one with { IsMain = false } : one);
-    }
+    public static IEnumerable<(Control Control, string[] Choices)> Offered(
+        WhatIfScenario scenario,
+        ExerciseWhatIf? exercise = null
+    ) =>
+        from control in exercise?.Offer(scenario)
+            ?? Controls.Of(scenario.Cell).Where(one => one.IsMain || one.Source == SettingSource.Written)
+        let choices = (exercise?.ChoicesOf(control) ?? control.Alternatives)
+            .Where(value => scenario.Accepts(control.Path, value))
+            .ToArray()
+        let isRuledOut = exercise is null && choices is [] && control.Source == SettingSource.Default
+        select (isRuledOut ? control with { IsMain = false } : control, choices);
 
     private static JsonObject ToJson(Control control, IEnumerable<string> choices) =>
         new()

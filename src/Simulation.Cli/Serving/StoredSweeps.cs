@@ -22,6 +22,9 @@ internal sealed class StoredSweeps(ILaboratory laboratory, string root, Validato
         && CellsOf(read) is { } cells
         && SweepPlan.OfStored(read, cells) is var plan
             ? new SweptTrials(read.Engine == SimlabExecutable.Version, trial => DescribeTrial(plan, trial))
+            {
+                ResumeCommand = trials => ResumeCommandOf(plan, trials),
+            }
             : null;
 
     private IReadOnlyList<IReadOnlyList<CellValue>>? CellsOf(SweepBrief brief) =>
@@ -32,6 +35,20 @@ internal sealed class StoredSweeps(ILaboratory laboratory, string root, Validato
                 .GetAwaiter()
                 .GetResult()
                 .Cells;
+
+    /// <summary>A guided sweep stores each generation apart, so its own command is unknown.</summary>
+    private string? ResumeCommandOf(SweepPlan plan, int trials) =>
+        plan.Brief.IsGuided || plan.Brief.Draws is not null
+            ? null
+            : PrintedCommand.Of([
+                "sweep",
+                plan.Brief.File,
+                "--seeds",
+                $"{plan.Brief.FirstSeed}..{plan.Brief.SeedOf(trials - 1)}",
+                .. plan.Brief.Source(0).SwarmArguments,
+                .. plan.Options,
+                .. PrintedCommand.Out(root),
+            ]);
 
     private SweptTrial? DescribeTrial(SweepPlan plan, int trial) =>
         trial < 0 || trial >= (plan.Brief.Draws?.Length ?? int.MaxValue)

@@ -140,6 +140,9 @@ internal sealed record ValidatorRequest(string? Text, string? Sweep)
     /// <summary>The index of the design to draw, or null to return the problems in <see cref="Text"/>.</summary>
     public int? DrawnDesign { get; init; }
 
+    /// <summary>The trial of <see cref="Sweep"/> whose scenario is wanted, or null for the sweep's cells.</summary>
+    public int? Trial { get; init; }
+
     /// <summary>The what-if to answer instead, or null.</summary>
     public RerunRequest? Rerun { get; init; }
 }
@@ -154,6 +157,9 @@ internal sealed record ValidatorReply(
 {
     /// <summary>The requested diagram, or null if none was requested or the scenario has errors.</summary>
     public ScenarioDiagram? Diagram { get; init; }
+
+    /// <summary>The scenario of the requested trial, or null.</summary>
+    public string? Scenario { get; init; }
 
     /// <summary>The requested rerun, or null if none was requested or a limit was exceeded.</summary>
     public Rerun? Rerun { get; init; }

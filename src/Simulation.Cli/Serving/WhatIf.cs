@@ -76,7 +76,8 @@ internal static class WhatIf
         {
             Scenario = exercise?.WriteAnswer(scenario)
                 ?? Redaction.WithReferences(request.IsResolved ? StoredRun.ResolvedNote + written : written),
-            Settings = request.IsResolved ? null : SettingsJson.Write(scenario, exercise),
+            Settings =
+                request.IsResolved || request.OmitsSettings ? null : SettingsJson.Write(scenario, exercise),
         };
     }
 

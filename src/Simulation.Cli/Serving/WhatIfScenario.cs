@@ -6,6 +6,7 @@ using Simulation.Language.Problems;
 using Simulation.Language.Yaml;
 using Simulation.Reports;
 using Simulation.Scenarios.Loading;
+using Simulation.Scenarios.Settings;
 using Simulation.Scenarios.Yaml;
 using Simulation.Server.Lab;
 
@@ -20,6 +21,9 @@ internal sealed class WhatIfScenario
     /// <summary>The name of a changed scenario, so that its results are stored apart from the original's.</summary>
     private const string Name = "what-if";
 
+    /// <summary>The largest count that is turned into a list. The loader checks any other.</summary>
+    private const int NodesMax = 1_000;
+
     private const string ParamsSection = "params";
     private const string Damaged = "the stored scenario is damaged";
 
@@ -28,12 +32,16 @@ internal sealed class WhatIfScenario
     private readonly ILaboratory _laboratory;
     private readonly LoadedScenario _loaded;
     private readonly List<string> _warnings = [];
+    private readonly bool _isExample;
+    private (string Text, YamlMap Root)? _probed;
 
     /// <summary>Applies a request to its scenario.</summary>
     /// <exception cref="CommandFailure">The scenario, a change or a fault is invalid.</exception>
     public WhatIfScenario(ILaboratory laboratory, RerunRequest request)
     {
-        _laboratory = laboratory;
+        (_laboratory, _isExample) = (laboratory, request.IsExample);
+
+        YamlMap root = Parse(request.Scenario) as YamlMap ?? throw Refusal(Damaged);
 
         // Removals come first, because a new product removes some keys itself.
         string[] sets =
@@ -41,16 +49,11 @@ internal sealed class WhatIfScenario
             .. from change in request.Changes
             where change.Key != SeedPath
             orderby change.Value is not null
-            select ToSet(change.Key, change.Value),
+            select ToSet(change.Key, KeepNodes(root, change.Key, change.Value)),
         ];
         if (request.IsResolved && (sets.Length > 0 || request.Action == RerunAction.Vary))
         {
             throw Refusal("this run has only its resolved scenario, so its settings cannot be changed");
-        }
-
-        if (Parse(request.Scenario) is not YamlMap)
-        {
-            throw Refusal(Damaged);
         }
 
         LoadedScenario original = Require(laboratory.Load(SourceOf(request.Scenario)));
@@ -63,6 +66,12 @@ internal sealed class WhatIfScenario
         ScenarioCell cell = original.Runs[0].Scenario!;
         WrittenScenario written = cell.AsWritten ?? throw Refusal(Damaged);
         ulong seed = SeedOf(request) ?? cell.Seed;
+        if (request.IsExample && sets.Length + request.Faults.Count > 0)
+        {
+            written = written with { Root = WithoutExpectedHarm(written.Root) };
+            _warnings.Add("a changed example has no expectations, so only the table shows the outcome");
+        }
+
         written = sets.Length == 0 ? written : ApplySets(written, seed, sets, request);
         Text = (written with { Root = Append(written.Root, request) }).Write(seed);
         _loaded = Require(laboratory.Load(SourceOf(Text)));
@@ -80,7 +89,8 @@ internal sealed class WhatIfScenario
     public IReadOnlyList<string> Warnings => _warnings;
 
     /// <summary>Returns whether the scenario loads with one more change.</summary>
-    public bool Accepts(string path, string value) => LoadWith(Text, [$"{path}={value}"]).Runs.Count > 0;
+    public bool Accepts(string path, string value) =>
+        LoadWithoutRivals(_probed ??= Probed(), [ToSet(path, value)], [path]).Loaded.Runs.Count > 0;
 
     /// <summary>
     /// Returns the scenario for the editor and for downloads. It lacks the options and expectations that only other
@@ -127,6 +137,15 @@ internal sealed class WhatIfScenario
             ? $"{path}={(value is YamlScalar { IsPlain: true } plain ? plain.Text : yaml!.Trim())}"
             : throw Refusal($"'{path}' needs a single value or a list such as [a, b]");
     }
+
+    /// <summary>Turns a count for a list of nodes into a longer or shorter list, whose names faults may use.</summary>
+    private static string? KeepNodes(YamlMap root, string path, string? yaml) =>
+        path.Split('.') is ["topology", "regions", .. var region, "nodes"]
+        && new ScenarioDocument(root).Find(path) is YamlList nodes
+        && int.TryParse(yaml, NumberStyles.None, CultureInfo.InvariantCulture, out int count)
+        && count is > 0 and <= NodesMax
+            ? SettingList.ResizedNodes(nodes, string.Join('.', region), count)
+            : yaml;
 
     private static ulong? SeedOf(RerunRequest request) =>
         request.Changes.LastOrDefault(one => one.Key == SeedPath).Value is not { } text ? null
@@ -243,31 +262,39 @@ internal sealed class WhatIfScenario
         RerunRequest request
     )
     {
-        if (request.IsExample)
-        {
-            written = written with { Root = WithoutExpectedHarm(written.Root) };
-            _warnings.Add("a changed example has no expectations, so only the table shows the outcome");
-        }
-
-        string text = written.Write(seed);
-        LoadedScenario loaded = LoadWith(text, sets);
-        if (
-            loaded.Runs is []
-            && request
-                .Changes.Select(one => RivalsOf(one.Key, written.Root))
-                .LastOrDefault(paths => paths.Length > 0)
-                is { } rivals
-            && LoadWith(text, [.. sets, .. rivals.Select(path => ToSet(path, null))])
-                is { Runs.Count: 1 } alone
-        )
-        {
-            loaded = alone;
-            _warnings.AddRange(
-                rivals.Select(path => $"'{path}' is left out, because it contradicts the change")
-            );
-        }
-
+        (LoadedScenario loaded, string[] rivals) = LoadWithoutRivals(
+            (written.Write(seed), written.Root),
+            sets,
+            request.Changes.Select(one => one.Key)
+        );
+        _warnings.AddRange(rivals.Select(path => $"'{path}' is left out, because it contradicts the change"));
         return Require(loaded).Runs[0].Scenario!.AsWritten!;
+    }
+
+    /// <summary>Returns the scenario to which a further change would apply.</summary>
+    private (string, YamlMap) Probed()
+    {
+        WrittenScenario written = Cell.AsWritten ?? throw Refusal(Damaged);
+        written = _isExample ? written with { Root = WithoutExpectedHarm(written.Root) } : written;
+        return (written.Write(Cell.Seed), written.Root);
+    }
+
+    /// <summary>Loads a scenario with changes, and if that fails, without the keys that contradict them.</summary>
+    private (LoadedScenario Loaded, string[] Rivals) LoadWithoutRivals(
+        (string Text, YamlMap Root) scenario,
+        string[] sets,
+        IEnumerable<string> paths
+    )
+    {
+        LoadedScenario loaded = LoadWith(scenario.Text, sets);
+        return
+            loaded.Runs is []
+            && paths.Select(path => RivalsOf(path, scenario.Root)).LastOrDefault(all => all.Length > 0)
+                is { } rivals
+            && LoadWith(scenario.Text, [.. sets, .. rivals.Select(path => ToSet(path, null))])
+                is { Runs.Count: 1 } alone
+            ? (alone, rivals)
+            : (loaded, []);
     }
 
     private LoadedScenario LoadWith(string text, string[] sets) =>

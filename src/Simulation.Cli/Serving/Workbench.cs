@@ -1,14 +1,14 @@
-using System.Diagnostics;
-using System.Globalization;
-using System.Text;
-using System.Text.RegularExpressions;
-using Simulation.Cli.Invocation;
 using Simulation.Cli.Lab;
+using Simulation.Cli.Learning;
 using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
+using Simulation.Experiments.Sweeps;
 using Simulation.Language.Problems;
+using Simulation.Language.Yaml;
+using Simulation.Reports;
 using Simulation.Reports.Html.Sections;
 using Simulation.Scenarios.Running;
+using Simulation.Scenarios.Yaml;
 using Simulation.Server.Lab;
 
 namespace Simulation.Cli.Serving;
@@ -23,17 +23,18 @@ namespace Simulation.Cli.Serving;
 /// process.</param>
 /// <param name="rerunner">The process for reruns, so that typing does not wait for them, or null to rerun in this
 /// process.</param>
-internal sealed partial class Workbench(
+/// <param name="searcher">The process for searches, so that reruns do not wait for them.</param>
+internal sealed class Workbench(
     ILaboratory laboratory,
     string root,
     ValidatorProcess? validator = null,
-    ValidatorProcess? rerunner = null
+    ValidatorProcess? rerunner = null,
+    ValidatorProcess? searcher = null
 ) : IWorkbench
 {
-    /// <summary>The maximum number of output characters sent to the browser.</summary>
-    private const int OutputLengthMax = 64 << 10;
-
     private const int ProblemsMax = 1_000;
+
+    private readonly PageCommand _command = new(root, validator?.AllowsScripts == true);
 
     /// <inheritdoc/>
     public IReadOnlyList<OfferedScenario> Scenarios() =>
@@ -70,6 +71,19 @@ internal sealed partial class Workbench(
     public string Schema => laboratory.Schema;
 
     /// <inheritdoc/>
+    public IReadOnlyList<string> KeysByUse =>
+        field ??= [
+            .. BundledScenarios
+                .Names.SelectMany(name => KeysIn(ScenarioDocument.ParseValue(BundledScenarios.Find(name)!)))
+                .CountBy(key => key, StringComparer.Ordinal)
+                .OrderByDescending(one => one.Value)
+                .Select(one => one.Key),
+        ];
+
+    /// <inheritdoc/>
+    public string Folder => Directory.GetCurrentDirectory();
+
+    /// <inheritdoc/>
     public async Task<IReadOnlyList<ScenarioProblem>> CheckAsync(string text, CancellationToken cancel) =>
         validator is null
             ? Check(laboratory, text)
@@ -85,7 +99,8 @@ internal sealed partial class Workbench(
         return
         [
             .. scenario
-                .Found.Take(ProblemsMax)
+                .Found.Concat(BrokenRulesIn(text))
+                .Take(ProblemsMax)
                 .Select(problem =>
                 {
                     bool isHere = problem.Where.File == Here;
@@ -97,7 +112,10 @@ internal sealed partial class Workbench(
                         problem.Where.Length,
                         problem.Severity == ProblemSeverity.Warning,
                         $"{place}{problem.Message}{advice}"
-                    );
+                    )
+                    {
+                        BreaksRule = problem.Code == ProblemCode.ExerciseRule,
+                    };
                 }),
         ];
     }
@@ -130,17 +148,44 @@ internal sealed partial class Workbench(
     /// <inheritdoc/>
     public async Task<FinishedRun> RunAsync(string text, Action<RunProgress> told, CancellationToken cancel)
     {
-        StringBuilder errors = new();
-        using ChildProcess process = new(CreateStartInfo(), line => HandleLine(line, errors, told));
-        await SendAsync(process.Input, text, cancel).ConfigureAwait(false);
-        (int exit, string report) = await process.FinishAsync(cancel).ConfigureAwait(false);
-        string output = errors + report;
-        Match folder = ReportLineRegex().Match(output);
-        return new FinishedRun(
-            exit,
-            folder.Success ? $"{folder.Groups["scenario"].Value}/{folder.Groups["id"].Value}" : null,
-            output.Length > OutputLengthMax ? output[..OutputLengthMax] : output
-        );
+        IReadOnlyList<ScenarioProblem> problems = MayBeAnswer(text)
+            ? await CheckAsync(text, cancel).ConfigureAwait(false)
+            : [];
+        return problems.Any(one => one.BreaksRule)
+            ? Refuse(problems.Where(one => !one.IsWarning))
+            : await _command.RunAsync(text, [], told, cancel).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc/>
+    public Task<FinishedRun> TabulateAsync(string text, Action<RunProgress> told, CancellationToken cancel) =>
+        _command.TabulateAsync(text, told, cancel);
+
+    /// <inheritdoc/>
+    public async Task<FinishedRun> RunTrialAsync(
+        string brief,
+        int trial,
+        Action<RunProgress> told,
+        CancellationToken cancel
+    )
+    {
+        ValidatorReply reply = validator is null
+            ? LoadTrial(laboratory, brief, trial)
+            : await validator.SendAsync(new(null, brief) { Trial = trial }, cancel).ConfigureAwait(false);
+        string[] seed = ["--seed", $"{SweepBrief.ReadOfAnyVersion(brief)!.SeedOf(trial)}"];
+        return reply.Scenario is { } text
+            ? await _command.RunAsync(text, seed, told, cancel).ConfigureAwait(false)
+            : Refuse(reply.Problems);
+    }
+
+    /// <summary>Returns the scenario of one trial of a sweep, which is loaded in this process.</summary>
+    public static ValidatorReply LoadTrial(ILaboratory laboratory, string brief, int trial)
+    {
+        // Loading only parses a script. The run refuses one that is not allowed.
+        SweepBrief sweep = SweepBrief.ReadOfAnyVersion(brief)!;
+        LoadedScenario loaded = laboratory.Load(sweep.Source(trial) with { AllowsScripts = true });
+        return loaded.Runs.ElementAtOrDefault(sweep.CellOf(trial))?.Scenario is { } cell
+            ? new([], null) { Scenario = cell.WrittenText ?? cell.Resolved }
+            : ValidatorReply.Error("This trial cannot be loaded here. Run its command in a terminal.");
     }
 
     /// <inheritdoc/>
@@ -155,7 +200,7 @@ internal sealed partial class Workbench(
             return WhatIf.Run(laboratory, request, onProgress, () => cancel.IsCancellationRequested);
         }
 
-        ValidatorReply reply = await rerunner
+        ValidatorReply reply = await (request.Action == RerunAction.Vary ? searcher ?? rerunner : rerunner)
             .SendAsync(new(null, null) { Rerun = request }, onProgress, cancel)
             .ConfigureAwait(false);
         return reply.Rerun ?? new Rerun(null, "", [.. reply.Problems.Select(problem => problem.Message)]);
@@ -173,56 +218,25 @@ internal sealed partial class Workbench(
             FileRoot = Directory.GetCurrentDirectory(),
         };
 
-    private ProcessStartInfo CreateStartInfo()
-    {
-        ProcessStartInfo start = ConfinedProcess.StartInfo(
-            Directory.GetCurrentDirectory(),
-            "run",
-            [ScenarioInput.StdinName, "-o", "plain", "--color", "never", "--out", root],
-            validator?.AllowsScripts == true
-        );
-        start.Environment[Shell.ProgressVariable] = "always";
-        return start;
-    }
-
-    private static async Task SendAsync(StreamWriter input, string text, CancellationToken cancel)
-    {
-        try
+    private static IEnumerable<string> KeysIn(YamlNode node) =>
+        node switch
         {
-            await using (input.ConfigureAwait(false))
-            {
-                await input.WriteAsync(text.AsMemory(), cancel).ConfigureAwait(false);
-            }
-        }
-        catch (IOException)
-        {
-            // The process exited early. Its output gives the reason.
-        }
-    }
+            YamlMap map => map.Entries.SelectMany(entry => KeysIn(entry.Value).Prepend(entry.Key.Text)),
+            YamlList list => list.Items.SelectMany(KeysIn),
+            YamlScalar => [],
+        };
 
-    /// <summary>Reports progress by parsing the child's progress bar, and collects all other lines.</summary>
-    private static void HandleLine(string line, StringBuilder output, Action<RunProgress> onProgress)
-    {
-        if (ProgressBarRegex().Match(line) is { Success: true } bar)
-        {
-            int percent = int.Parse(bar.Groups["percent"].ValueSpan, CultureInfo.InvariantCulture);
-            (string done, string all) = (bar.Groups["done"].Value, bar.Groups["all"].Value);
-            onProgress(
-                new RunProgress(percent, $"{done} of {all} runs done, now {bar.Groups["label"].Value}")
-            );
-        }
-        else if (line.Trim().Length > 0 && output.Length < OutputLengthMax)
-        {
-            output.Append(line).Append('\n');
-        }
-    }
+    /// <summary>A scenario with the name of an exercise is an answer to it, as it is for <c>simlab learn</c>.</summary>
+    private static IReadOnlyList<Problem> BrokenRulesIn(string text) =>
+        MayBeAnswer(text)
+        && YamlReader.Read(ScenarioInput.StdinName, text, new ProblemList()) is YamlMap map
+        && Exercise.Find((map["name"] as YamlScalar)?.Text) is { } exercise
+            ? exercise.Rules.Check(new(map))
+            : [];
 
-    [GeneratedRegex(@"^  [#.]+ +(?<percent>\d+)%  (?<done>\d+)/(?<all>\d+)  (?<label>.*?) *$")]
-    private static partial Regex ProgressBarRegex();
+    private static bool MayBeAnswer(string text) =>
+        Exercise.All.Any(one => text.Contains(one.Name, StringComparison.Ordinal));
 
-    [GeneratedRegex(
-        @"^Report   .*?(?<scenario>[^/\\\n]+)[/\\](?<id>[^/\\\n]+)[/\\]report\.html$",
-        RegexOptions.Multiline
-    )]
-    private static partial Regex ReportLineRegex();
+    private static FinishedRun Refuse(IEnumerable<ScenarioProblem> problems) =>
+        new((int)ExitCode.WrongInput, null, string.Join('\n', problems.Select(one => one.Message)));
 }

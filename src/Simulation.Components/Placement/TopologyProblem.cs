@@ -24,8 +24,7 @@ public sealed record TopologyProblem(IReadOnlyList<string> Path, string Message,
 public sealed record NodeSite(string Name, Place Place)
 {
     /// <summary>Returns whether a name refers to this node, or to its zone, region or cloud.</summary>
-    public bool IsIn(string name) =>
-        name == Name || Place.IsIn(name);
+    public bool IsIn(string name) => name == Name || Place.IsIn(name);
 
     internal static NodeSite Of(Node node) => new(node.Name, node.Place);
 }

@@ -21,7 +21,11 @@ internal static class DesignText
     public static string[] Of(ScenarioCell written, ScenarioCell layout) =>
         [
             .. from block in Blocks
-            let changes = Changes(written.Stages!.Source[block.Key], layout.Stages!.Source[block.Key], block.Depth)
+            let changes = Changes(
+                written.Stages!.Source[block.Key],
+                layout.Stages!.Source[block.Key],
+                block.Depth
+            )
             where changes is YamlMap
             from line in ((YamlMap)changes)
                 .Entries.Select(one =>
@@ -45,7 +49,9 @@ internal static class DesignText
 
         YamlEntry[] entries =
         [
-            .. from child in ScenarioDocument.NamesIn(after).GroupBy(one => one.Index, (_, same) => same.Last())
+            .. from child in ScenarioDocument
+                .NamesIn(after)
+                .GroupBy(one => one.Index, (_, same) => same.Last())
             let old = ChildOf(before, child.Name)
             let value = Changes(old, ScenarioDocument.ChildAt(after, child.Index), depth - 1)
             where value is not null

@@ -90,7 +90,8 @@ internal sealed class ServerEdits
             .. size.Counts.SelectMany(region => SitesOf(size.Tier, region.Key, region.Value)),
         ];
         YamlNode? before = _written.Find(PathOf(owner));
-        bool isPlain = before is not YamlMap
+        bool isPlain =
+            before is not YamlMap
             && counts is [var only]
             && only.Site == only.Region
             && (before is not null || _cell.Options.Topology.Regions.Count == 1)
@@ -99,7 +100,11 @@ internal sealed class ServerEdits
         // A design merges maps, so a site that loses its servers needs a count of 0.
         IEnumerable<string> entries = counts
             .Select(one => (one.Site, one.Count))
-            .UnionBy((before as YamlMap)?.Keys.Select(site => (Site: site, Count: 0)) ?? [], one => one.Site, StringComparer.Ordinal)
+            .UnionBy(
+                (before as YamlMap)?.Keys.Select(site => (Site: site, Count: 0)) ?? [],
+                one => one.Site,
+                StringComparer.Ordinal
+            )
             .Select(one => $"{ScenarioDocument.Quote(one.Site)}: {one.Count}");
         Set(PathOf(owner), isPlain ? $"{size.Total}" : $"{{{string.Join(", ", entries)}}}");
 
@@ -126,7 +131,9 @@ internal sealed class ServerEdits
     {
         foreach (
             IGrouping<string, NodeSite> region in _nodes
-                .Where(node => tier.NamedNodes is [] || tier.NamedNodes.Contains(node.Name, StringComparer.Ordinal))
+                .Where(node =>
+                    tier.NamedNodes is [] || tier.NamedNodes.Contains(node.Name, StringComparer.Ordinal)
+                )
                 .GroupBy(node => node.Place.Region, StringComparer.Ordinal)
         )
         {
@@ -134,9 +141,14 @@ internal sealed class ServerEdits
             foreach ((int index, NodeSite node) in region.Index())
             {
                 // The node of a tier that has left the region is gone, and the loader says so.
-                if ((free is not [] || tier.NamedNodes is not []) && unclaimed.Remove(node.Name) && free is not [])
+                if (
+                    (free is not [] || tier.NamedNodes is not [])
+                    && unclaimed.Remove(node.Name)
+                    && free is not []
+                )
                 {
-                    string server = free.Find(one => one == servers[region.Key].ElementAtOrDefault(index)) ?? free[^1];
+                    string server = free.Find(one => one == servers[region.Key].ElementAtOrDefault(index))
+                        ?? free[^1];
                     free.Remove(server);
                     if (server != node.Name)
                     {
@@ -155,7 +167,10 @@ internal sealed class ServerEdits
             string path = $"topology.regions.{region}.nodes";
             string[] kept =
             [
-                .. _nodes.Where(node => node.Place.Region == region).Select(node => node.Name).Where(names.Contains),
+                .. _nodes
+                    .Where(node => node.Place.Region == region)
+                    .Select(node => node.Name)
+                    .Where(names.Contains),
             ];
             if (_written.Find(path) is not null || (kept is not [] && !OwnServers.AreIn(_written.Root)))
             {

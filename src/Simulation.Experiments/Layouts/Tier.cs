@@ -97,8 +97,7 @@ internal sealed class Tier
 
     public bool Includes(string? component) => Components.Any(one => one.Name == component);
 
-    public bool Allows(Place place) =>
-        _limits is [] || Array.Exists(_limits, name => place.IsIn(name));
+    public bool Allows(Place place) => _limits is [] || Array.Exists(_limits, name => place.IsIn(name));
 
     /// <summary>Returns the zones of a region that it may use. A region without zones is one.</summary>
     public Place[] PlacesIn(string name, RegionOptions region) =>

@@ -90,7 +90,12 @@ public abstract record NodeTarget : IValidatedOptions
     [Option("How many of the matching nodes are selected.")]
     public TargetMode Mode { get; init; } = TargetMode.All;
 
-    [Option("The number of nodes to select with mode: fixed.", Min = "1", Default = "1", SuggestedFor = "count")]
+    [Option(
+        "The number of nodes to select with mode: fixed.",
+        Min = "1",
+        Default = "1",
+        SuggestedFor = "count"
+    )]
     public int? Value { get; init; }
 
     [Option(
@@ -173,8 +178,19 @@ public abstract record NodeTarget : IValidatedOptions
         return (!node.IsClient || (Selects && Clients == ClientFate.Struck))
             && (!node.IsImplicit || Roles.Count > 0 || (Selects && Mode == TargetMode.All))
             && (Shards.Count == 0 || node.Processes.Any(IsInSelectedShard))
-            && (Host is null || ComponentProcesses.Of(world, Host).All.Any(process =>
-                    process.Node == node && (roles is [] || Roles.Contains(FaultTrigger.Role) || roles.Any(role => world.Roles.Has(process, role)))))
+            && (
+                Host is null
+                || ComponentProcesses
+                    .Of(world, Host)
+                    .All.Any(process =>
+                        process.Node == node
+                        && (
+                            roles is []
+                            || Roles.Contains(FaultTrigger.Role)
+                            || roles.Any(role => world.Roles.Has(process, role))
+                        )
+                    )
+            )
             && IsInSelectedPlace(node);
     }
 

@@ -99,7 +99,10 @@ internal sealed class DeclaredNames(YamlMap root, KindCatalog kinds)
             NameKind.Zone =>
             [
                 .. _regions.SelectMany(region => region.Value.Zones),
-                .. _regions.SelectMany(region => region.Value.Zones, (region, zone) => $"{region.Key}/{zone}"),
+                .. _regions.SelectMany(
+                    region => region.Value.Zones,
+                    (region, zone) => $"{region.Key}/{zone}"
+                ),
             ],
             NameKind.Cloud =>
             [

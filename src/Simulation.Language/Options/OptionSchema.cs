@@ -1,8 +1,10 @@
 using System.Globalization;
+using System.Reflection;
 using System.Text.Json.Nodes;
 using Simulation.Components.Calls;
 using Simulation.Components.Workloads;
 using Simulation.Kernel;
+using Simulation.Kernel.Options;
 using Simulation.Kernel.Quantities;
 using Simulation.Kernel.Randomness;
 using Simulation.Kernel.Time;
@@ -16,10 +18,29 @@ namespace Simulation.Language.Options;
 /// </summary>
 internal static class OptionSchema
 {
+    /// <summary>The keyword for the words that editors offer.</summary>
+    public const string Examples = "examples";
+
+    /// <summary>
+    /// The keyword for what depends on a sibling, by that key and then by its value. A case has the keys that it rules
+    /// out in <c>hides</c>, and those that only it takes in <c>properties</c>. Only completion reads it.
+    /// </summary>
+    public const string Cases = "x-cases";
+
     private const string NumberPattern = "\\d+(\\.\\d+)?";
     private const string TimeUnitPattern =
         "(ns|[u\u00B5\u03BC]s|ms|s|sec(ond)?s?|m|min(ute)?s?|h|hr|hours?|d|days?|w)";
     private const string DurationPattern = "(" + NumberPattern + " ?" + TimeUnitPattern + " ?)+";
+
+    public static JsonArray ArrayOf(IEnumerable<string> words) => [.. words.Select(word => (JsonNode)word)];
+
+    /// <summary>Adds an entry to the <see cref="Cases"/> of a record's schema.</summary>
+    public static JsonObject AddCase(JsonObject record, string key, string value, IEnumerable<string> hidden)
+    {
+        JsonObject added = new() { ["hides"] = ArrayOf(hidden) };
+        ((record[Cases] ??= new JsonObject())[key] ??= new JsonObject())[value] = added;
+        return added;
+    }
 
     /// <summary>The schema of one options record.</summary>
     /// <param name="optionsType">The record.</param>
@@ -86,6 +107,15 @@ internal static class OptionSchema
         foreach ((string key, JsonNode? value) in schema)
         {
             described.Add(key, value?.DeepClone());
+        }
+
+        // Extensions add to these lists, so other words are valid too.
+        if (
+            option.Type == typeof(string)
+            && option.Property.GetCustomAttribute<DecisionAttribute>() is { } mark
+        )
+        {
+            described[Examples] = ArrayOf(mark.Values);
         }
 
         return described;

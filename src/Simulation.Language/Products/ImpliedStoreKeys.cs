@@ -135,7 +135,9 @@ internal sealed class ImpliedStoreKeys(KindCatalog kinds, ProblemList problems)
             );
         }
 
-        problems.WrittenNames.Add(new(Replicas, "factor", count.Span, new HashSet<SourceSpan> { count.Span }));
+        problems.WrittenNames.Add(
+            new(Replicas, "factor", count.Span, new HashSet<SourceSpan> { count.Span })
+        );
         return component.Without(Replicas).WithDefault(Factor, count);
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Simulation.Components;
 using Simulation.Components.Products;
+using Simulation.Language.Options;
 
 namespace Simulation.Language.Products;
 
@@ -61,9 +62,39 @@ internal static class ProductSchema
             {
                 Allow(properties, name, model.Title);
             }
+
+            AddCase(schema, model, kinds);
         }
 
         return schema;
+    }
+
+    /// <summary>Returns the keys of a kind's schema that configure another protocol than one.</summary>
+    public static IEnumerable<string> OtherSections(JsonObject schema, string protocol, KindCatalog kinds) =>
+        kinds
+            .Protocols.Select(one => one.Name)
+            .Except([protocol], StringComparer.Ordinal)
+            .Where(name => schema["properties"]![name] is not null);
+
+    private static void AddCase(JsonObject schema, ProductModel model, KindCatalog kinds)
+    {
+        string protocol = model.Expand(new(model, _ => null)).Protocol;
+        string[] choosers = ["protocol", "conflict", StoreSpellings.Consistency, StoreSpellings.Failover];
+        JsonObject own = [];
+        OptionSchema.AddCase(
+            schema,
+            NamedProduct.Key,
+            model.Name,
+            OtherSections(schema, protocol, kinds).Concat(choosers)
+        )["properties"] = own;
+        foreach (ModelSetting setting in model.Settings)
+        {
+            own[setting.Name] = new JsonObject
+            {
+                ["description"] = $"{setting.Summary} Default: {setting.Default}.",
+                [OptionSchema.Examples] = OptionSchema.ArrayOf(setting.Choices),
+            };
+        }
     }
 
     private static JsonNode Spelling(JsonNode option, string key)

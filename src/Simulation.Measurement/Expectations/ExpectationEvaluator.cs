@@ -356,9 +356,7 @@ internal static class ExpectationEvaluator
     {
         string filters = string.Join(", ", call.Filters.Select(filter => $"{filter.Key}={filter.Value}"));
         string inner = filters.Length == 0 ? call.Metric : $"{call.Metric}{{{filters}}}";
-        return call.Aggregate is { } aggregate
-            ? $"{aggregate.Name}({inner})"
-            : inner;
+        return call.Aggregate is { } aggregate ? $"{aggregate.Name}({inner})" : inner;
     }
 
     private static string DescribeSource(MetricReading? measurement) =>

@@ -22,7 +22,12 @@ internal static class Aggregates
     public static Aggregate? Find(string name) =>
         Names.Contains(name, StringComparer.OrdinalIgnoreCase) ? Enum.Parse<Aggregate>(name, ignoreCase: true)
         : name is ['p' or 'P', .. var digits]
-        && decimal.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal percent)
+        && decimal.TryParse(
+            digits,
+            NumberStyles.AllowDecimalPoint,
+            CultureInfo.InvariantCulture,
+            out decimal percent
+        )
         && percent is > 0 and < 100
         && decimal.IsInteger(10 * percent)
             ? (Aggregate)(int)(10 * percent)

@@ -51,6 +51,10 @@ internal sealed class StagingFolder
         _lockFile.Dispose();
     }
 
+    /// <summary>Deletes the staging folders that killed processes have left in a results folder.</summary>
+    public static void DeleteAbandonedBelow(string root) =>
+        Array.ForEach(Directory.Exists(root) ? Directory.GetDirectories(root) : [], DeleteUnlocked);
+
     /// <summary>Deletes a folder recursively, if it exists.</summary>
     public static void Delete(string folder)
     {
@@ -74,17 +78,24 @@ internal sealed class StagingFolder
         throw new IOException($"{path} and all its numbered alternatives are in use");
     }
 
-    private void DeleteAbandoned(string parent)
+    private static void DeleteUnlocked(string parent)
     {
         foreach (string file in Directory.GetFiles(parent, Prefix + "*" + LockSuffix))
         {
             using FileStream? abandonedLock = TryLock(file);
-            if (abandonedLock is not null)
+            using FileStream? second = abandonedLock is null ? null : TryLock(file);
+
+            // A file system that grants a lock twice does not show whether the owner is alive.
+            if (abandonedLock is not null && second is null)
             {
                 TryDelete(file[..^LockSuffix.Length], _ => true);
             }
         }
+    }
 
+    private void DeleteAbandoned(string parent)
+    {
+        DeleteUnlocked(parent);
         DateTime now = File.GetLastWriteTimeUtc(_lockFile.Name);
         foreach (string folder in Directory.GetDirectories(parent, Prefix + "*"))
         {

@@ -135,7 +135,7 @@ internal static class PlaybackJson
                         : $", but found {finding.Expectation.ShortWas}"
                     )
             )
-            .With("time", finding.Expectation.At is { } time ? PlaybackClock.Milliseconds(time) : null);
+            .With("time", finding.Expectation.At?.Nanoseconds / 1e6);
 
     /// <summary>Returns the checks that did not pass, starting with those that decide the verdict.</summary>
     private static IEnumerable<JsonMap> FindingsOf(Report report)

@@ -16,6 +16,7 @@ internal static class TotalsJson
             .Select(one => MovesOf(run, one))
             .Concat(run.Headlines)
             .Where(one => one is not { Value: null, Text: null })
+            .Where(one => one.TableRow is not null || !CountsCalls(run, one))
             .OrderBy(one => one.TableRow?.Index ?? int.MaxValue)
             .ThenByDescending(one =>
                 one is { IsAnomaly: true, Text: not null } || HeadlineRow.IsFailedCheck(one)
@@ -23,7 +24,7 @@ internal static class TotalsJson
             .Take(TotalsMax)
             .Select(one =>
                 new JsonMap()
-                    .With("label", one.TableRow?.Label ?? LabelOf(run, one))
+                    .With("label", one.TableRow?.Label ?? one.Label)
                     .With("text", new HeadlineRow([one]).Cells[0].Text)
                     .With("value", ValueOf(one))
                     .With("unit", CompactJson.NameOf(one.Unit))
@@ -40,12 +41,12 @@ internal static class TotalsJson
         };
     }
 
-    /// <summary>Marks a percentage of a script's calls, because the rest of the card counts its requests.</summary>
-    private static string LabelOf(RunResult run, HeadlineOutcome total) =>
+    /// <summary>A percentage of a script's calls would contradict the card, which counts its requests.</summary>
+    private static bool CountsCalls(RunResult run, HeadlineOutcome total) =>
         total.Claim.Metric is "availability" or "served" or "error_rate"
-        && run.Workloads.Any(one => one.Requests.CountsRuns && one.Name == (total.Claim.Workload ?? one.Name))
-            ? $"{total.Label} (of calls)"
-            : total.Label;
+        && run.Workloads.Any(one =>
+            one.Requests.CountsRuns && one.Name == (total.Claim.Workload ?? one.Name)
+        );
 
     /// <summary>Returns the number of a total, with a duration in milliseconds, or null if its text has none.</summary>
     private static double? ValueOf(HeadlineOutcome total) =>

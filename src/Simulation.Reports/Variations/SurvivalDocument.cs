@@ -193,7 +193,9 @@ internal sealed class SurvivalDocument(VariationReport report, SurvivalReport su
                 {
                     In = layout.Change.IsAnswer ? Formats.Full : Formats.All,
                 },
-                new Paragraph(figures.Design is [] ? "The file already has this layout." : "Paste this as a design:"),
+                new Paragraph(
+                    figures.Design is [] ? "The file already has this layout." : "Paste this as a design:"
+                ),
                 figures.Design is [] ? null : new Listing(figures.Design),
                 new Paragraph(layout.Shared is { } shared ? DescribeShared(shared) : null),
             ]

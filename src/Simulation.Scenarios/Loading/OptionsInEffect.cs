@@ -1,3 +1,4 @@
+using Simulation.Components;
 using Simulation.Components.Workloads;
 using Simulation.Language.Options;
 using Simulation.Language.Products;
@@ -13,7 +14,9 @@ internal static class OptionsInEffect
         OptionWalk
             .All.Of(record, node)
             // The loader fills this in from 'servers', which are listed instead.
-            .Where(visit => visit.Unmet is null && visit.Lineage.All(one => one.Option.Key != OwnServers.ByNode));
+            .Where(visit =>
+                visit.Unmet is null && visit.Lineage.All(one => one.Option.Key != OwnServers.ByNode)
+            );
 
     /// <summary>Returns those of a component.</summary>
     /// <param name="node">The component with the keys of its product.</param>
@@ -41,21 +44,21 @@ internal static class OptionsInEffect
     }
 
     /// <summary>Returns the keys that only other kinds of workload use.</summary>
+    public static IEnumerable<string> ForeignKeysOf(WorkloadKind kind, KindCatalog kinds) =>
+        WorkloadValidation
+            .ConditionsOf(kind)
+            .Where(one => !one.IsMet)
+            .SelectMany(one => one.Keys)
+            .Concat(kinds.Workloads.SelectMany(one => one.Takes).Except(kind.Takes, StringComparer.Ordinal))
+            .Concat(kind.Language == ClientLanguage.Messages ? [] : ["producer"]);
+
     private static IEnumerable<string> ForeignKeysOf(ScenarioCell cell, WorkloadOptions workload)
     {
-        WorkloadKind kind = cell.Kinds.FindWorkload(workload.Kind)!;
         IEnumerable<string> unscripted = OptionProperty
             .Of(typeof(WorkloadOptions))
             .Select(one => one.Key)
             .Except(ScriptedCallerCheck.SupportedKeys, StringComparer.Ordinal);
-        return WorkloadValidation
-            .ConditionsOf(kind)
-            .Where(one => !one.IsMet)
-            .SelectMany(one => one.Keys)
-            .Concat(
-                cell.Kinds.Workloads.SelectMany(one => one.Takes).Except(kind.Takes, StringComparer.Ordinal)
-            )
-            .Concat(kind.Language == ClientLanguage.Messages ? [] : ["producer"])
+        return ForeignKeysOf(cell.Kinds.FindWorkload(workload.Kind)!, cell.Kinds)
             .Concat(workload.Run is null ? [] : unscripted);
     }
 

@@ -59,7 +59,12 @@ internal sealed class OwnServers
         bool Offers(YamlMap component) => component.KindIn(context.Kinds) is { } kind && AreOffered(kind);
 
         root = root.ChangeEach("components", one =>
-            Offers(one) ? ServerKeyCheck.WithoutGuesses(ServerKeyCheck.WithoutConflicts(one, context.Problems), context) : one
+            Offers(one)
+                ? ServerKeyCheck.WithoutGuesses(
+                    ServerKeyCheck.WithoutConflicts(one, context.Problems),
+                    context
+                )
+                : one
         );
         if (!ComponentsOf(root).Any(one => Offers(one.Map) && one.Map[Key] is not null))
         {

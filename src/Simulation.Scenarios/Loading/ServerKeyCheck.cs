@@ -22,10 +22,15 @@ internal static class ServerKeyCheck
     /// <summary>The binder cannot suggest the <see cref="Keys"/>, because they are gone by then.</summary>
     public static YamlMap WithoutGuesses(YamlMap component, BindContext context)
     {
-        IReadOnlyList<OptionProperty> options = OptionProperty.Of(component.KindIn(context.Kinds)!.OptionsType);
+        IReadOnlyList<OptionProperty> options = OptionProperty.Of(
+            component.KindIn(context.Kinds)!.OptionsType
+        );
         foreach ((string written, string meant) in Guesses)
         {
-            if (component.EntryOf(written) is { Value: YamlScalar value } entry && options.All(one => one.Key != written))
+            if (
+                component.EntryOf(written) is { Value: YamlScalar value } entry
+                && options.All(one => one.Key != written)
+            )
             {
                 context.Problems.Error(
                     ProblemCode.UnknownKey,

@@ -1,9 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Simulation.Checkers;
 using Simulation.Components;
 using Simulation.Components.Products;
 using Simulation.Components.Workloads;
 using Simulation.Kernel.Faults;
+using Simulation.Kernel.Options;
 using Simulation.Language.Format;
 using Simulation.Language.Matrix;
 using Simulation.Language.Names;
@@ -37,6 +39,19 @@ internal static partial class ScenarioSchema
         schema["patternProperties"] = new JsonObject { ["^" + Anchors.DefinitionPrefix] = new JsonObject() };
         var properties = (JsonObject)schema["properties"]!;
         properties[Designs.Key]!["additionalProperties"] = DesignSchema(properties.Select(one => one.Key));
+
+        JsonArray Models() =>
+            OptionSchema.ArrayOf(ConsistencyModels.Own.Select(model => model.Name).Append("all"));
+        properties["check"]![OptionSchema.Examples] = Models();
+        foreach (
+            JsonNode models in Descendants(properties["check"]!)
+                .Select(one => one["models"])
+                .OfType<JsonObject>()
+                .ToArray()
+        )
+        {
+            models[OptionSchema.Examples] = Models();
+        }
 
         // The designs may supply these blocks.
         schema["allOf"] = new JsonArray(
@@ -103,21 +118,44 @@ internal static partial class ScenarioSchema
                 "workload",
                 ListOrItemSchema(
                     "The client workloads, with their targets, operations and rates.",
-                    RealNameSchema.Add(
-                        OptionSchema.Of(typeof(WorkloadOptions)),
-                        ProductSetting.Workload,
-                        settings
-                    )
+                    RealNameSchema.Add(WorkloadSchema(kinds), ProductSetting.Workload, settings)
                 )
             ),
             new(
                 "faults",
                 ListOrItemSchema(
                     "The faults to inject, and their timing.",
-                    OneOf(kinds.Faults.Select(FaultSchema))
+                    OneOf(kinds.Faults.Select(kind => FaultSchema(kind, kinds)))
                 )
             ),
         ];
+
+    private static JsonObject WorkloadSchema(KindCatalog kinds)
+    {
+        JsonObject schema = OptionSchema.Of(typeof(WorkloadOptions));
+        schema["properties"]!["kind"]![OptionSchema.Examples] = OptionSchema.ArrayOf(
+            kinds.Workloads.Select(kind => kind.Name)
+        );
+        foreach (WorkloadKind kind in kinds.Workloads)
+        {
+            OptionSchema.AddCase(
+                schema,
+                "kind",
+                kind.Name,
+                OptionsInEffect.ForeignKeysOf(kind, kinds).Distinct(StringComparer.Ordinal)
+            );
+        }
+
+        return schema;
+    }
+
+    private static IEnumerable<JsonObject> Descendants(JsonNode? node) =>
+        node switch
+        {
+            JsonObject map => map.SelectMany(one => Descendants(one.Value)).Prepend(map),
+            JsonArray list => list.SelectMany(Descendants),
+            _ => [],
+        };
 
     /// <summary>Checks only a design's top-level keys, because any value below them may be incomplete.</summary>
     private static JsonObject DesignSchema(IEnumerable<string> keys) =>
@@ -152,10 +190,24 @@ internal static partial class ScenarioSchema
                 ),
             ]
         );
+        foreach (
+            string protocol in kind
+                .Protocols.Select(one => one.Name)
+                .Where(_ => schema["properties"]!["protocol"] is not null)
+        )
+        {
+            OptionSchema.AddCase(
+                schema,
+                "protocol",
+                protocol,
+                ProductSchema.OtherSections(schema, protocol, kinds)
+            );
+        }
+
         return ProductSchema.Add(RealNameSchema.Add(schema, kind.Name, settings), kind.Name, kinds);
     }
 
-    private static JsonObject FaultSchema(FaultKind kind)
+    private static JsonObject FaultSchema(FaultKind kind, KindCatalog kinds)
     {
         JsonObject common = OptionSchema.Of(typeof(FaultOptions));
         var properties = (JsonObject)common["properties"]!;
@@ -169,6 +221,16 @@ internal static partial class ScenarioSchema
                     .Select(entry => KeyValuePair.Create(entry.Key, (JsonObject)entry.Value!.DeepClone())),
             ]
         );
+        foreach (
+            string role in OptionProperty
+                .Of(kind.OptionsType)
+                .Where(option => option.Attribute.Names == NameKind.Role)
+                .SelectMany(option => option.OtherKeys.Prepend(option.Key))
+        )
+        {
+            own["properties"]![role]![OptionSchema.Examples] = OptionSchema.ArrayOf(kinds.Roles);
+        }
+
         var required = (JsonArray?)own["required"] ?? [];
         if (EvidentValues.ComponentKeyOf(kind.OptionsType) is { } key)
         {

@@ -51,6 +51,16 @@ internal sealed class SettingList
             .Where(setting => !Redaction.IsSensitive(setting.Value));
     }
 
+    /// <summary>Returns a region's list of nodes as YAML, cut to a size or extended by generated names.</summary>
+    public static string ResizedNodes(YamlList nodes, string region, int size)
+    {
+        IEnumerable<string> generated = Enumerable
+            .Range(nodes.Items.Count + 1, size)
+            .Select(number => ScenarioDocument.Quote($"{region}-{number}"));
+        IEnumerable<string> names = nodes.Items.Select(ResolvedYamlWriter.WriteFlow);
+        return $"[{string.Join(", ", names.Union(generated, StringComparer.Ordinal).Take(size))}]";
+    }
+
     private static IEnumerable<YamlScalar> ScalarsIn(YamlNode node) =>
         node switch
         {
@@ -68,7 +78,9 @@ internal sealed class SettingList
         IEnumerable<Setting> ofVendor =
             from setting in product?.Settings ?? []
             let key = position.At(setting.Name)
-            let value = key.Final is null ? named!.ValuesOf(final).DefaultOf(setting) : ResolvedYamlWriter.WriteFlow(key.Final)
+            let value = key.Final is null
+                ? named!.ValuesOf(final).DefaultOf(setting)
+                : ResolvedYamlWriter.WriteFlow(key.Final)
             let created = Create(key with { Written = source[setting.Name] }, value)
             select created with
             {
@@ -183,32 +195,18 @@ internal sealed class SettingList
     }
 
     /// <summary>Returns the domain of a number of nodes, or of a list that grows by generated names.</summary>
-    private static ValueDomain DomainOfNodes(YamlNode? nodes, string region)
-    {
-        if (nodes is not YamlList { Items.Count: var count } list)
-        {
-            return ValueDomain.Counts;
-        }
-
-        IEnumerable<string> names = list
-            .Items.Select(ResolvedYamlWriter.WriteFlow)
-            .Union(
-                Enumerable
-                    .Range(count + 1, count + 2)
-                    .Select(number => ScenarioDocument.Quote($"{region}-{number}")),
-                StringComparer.Ordinal
-            );
-        return new()
-        {
-            Listed =
-            [
-                .. Enumerable
-                    .Range(count - 1, 4)
-                    .Where(size => size > 0)
-                    .Select(size => $"[{string.Join(", ", names.Take(size))}]"),
-            ],
-        };
-    }
+    private static ValueDomain DomainOfNodes(YamlNode? nodes, string region) =>
+        nodes is YamlList list
+            ? new()
+            {
+                Listed =
+                [
+                    .. from size in Enumerable.Range(list.Items.Count - 1, 4)
+                    where size > 0
+                    select ResizedNodes(list, region, size),
+                ],
+            }
+            : ValueDomain.Counts;
 
     private IEnumerable<Setting> OfWorkloads(SettingPosition list)
     {
@@ -311,7 +309,9 @@ internal sealed class SettingList
             return OfDormant(position, option);
         }
 
-        string value = position.Final is null ? option.DescribeValue(visit.Value) : ResolvedYamlWriter.WriteFlow(position.Final);
+        string value = position.Final is null
+            ? option.DescribeValue(visit.Value)
+            : ResolvedYamlWriter.WriteFlow(position.Final);
         Setting setting = OptionMarks.AddTo(Create(position, value), option, position);
         return
         [

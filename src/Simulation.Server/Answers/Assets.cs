@@ -10,6 +10,9 @@ internal static class Assets
     private const string StyleContentType = "text/css; charset=utf-8";
 
     private static readonly Dictionary<string, (string Type, string Text)> ByName = new(
+        from name in Assembly.GetExecutingAssembly().GetManifestResourceNames()
+        where name.EndsWith(".js", StringComparison.Ordinal)
+        select KeyValuePair.Create(name, (ScriptContentType, ReadEmbeddedText(name))),
         StringComparer.Ordinal
     )
     {
@@ -17,21 +20,6 @@ internal static class Assets
         ["serve.css"] = (StyleContentType, ReadEmbeddedText("serve.css")),
         ["lab.css"] = (StyleContentType, ReadEmbeddedText("views.css") + ReadEmbeddedText("lab.css")),
         ["player.js"] = (ScriptContentType, HtmlReport.PlayerScript),
-        ["gallery.js"] = (ScriptContentType, ReadEmbeddedText("gallery.js")),
-        ["play.js"] = (ScriptContentType, ReadEmbeddedText("play.js")),
-        ["requests.js"] = (ScriptContentType, ReadEmbeddedText("requests.js")),
-        ["what-if.js"] = (ScriptContentType, ReadEmbeddedText("what-if.js")),
-        ["what-if-panel.js"] = (ScriptContentType, ReadEmbeddedText("what-if-panel.js")),
-        ["what-if-table.js"] = (ScriptContentType, ReadEmbeddedText("what-if-table.js")),
-        ["settings-form.js"] = (ScriptContentType, ReadEmbeddedText("settings-form.js")),
-        ["search-view.js"] = (ScriptContentType, ReadEmbeddedText("search-view.js")),
-        ["theme.js"] = (ScriptContentType, ReadEmbeddedText("theme.js")),
-        ["home.js"] = (ScriptContentType, ReadEmbeddedText("home.js")),
-        ["complete.js"] = (ScriptContentType, ReadEmbeddedText("complete.js")),
-        ["codemirror.min.js"] = (ScriptContentType, ReadEmbeddedText("codemirror.min.js")),
-        ["editor.js"] = (ScriptContentType, ReadEmbeddedText("editor.js")),
-        ["start.js"] = (ScriptContentType, ReadEmbeddedText("start.js")),
-        ["step.js"] = (ScriptContentType, ReadEmbeddedText("step.js")),
     };
 
     /// <summary>Returns the content type and text of an asset, or null if the name is unknown.</summary>

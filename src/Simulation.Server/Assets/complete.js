@@ -65,13 +65,36 @@ const openWithin = value => {
 
 const flat = schemas => schemas.flatMap(one => (one?.anyOf ? flat(one.anyOf) : one && typeof one === "object" ? [one] : []));
 
-// Keeps only the alternative schemas that match the sibling keys, such as "kind".
-const fitting = (schemas, siblings, but) =>
-  flat(schemas).filter(one =>
+const casesOf = (schema, siblings) => [...siblings].flatMap(([key, value]) => schema["x-cases"]?.[key]?.[value.toLowerCase()] ?? []);
+
+// Keeps only the alternative schemas that match the sibling keys, such as "kind" and "product".
+const fitting = (schemas, siblings, but) => {
+  const all = flat(schemas).filter(one =>
     [...siblings].every(([key, value]) => key === but || !one.properties?.[key]?.const || !value || one.properties[key].const === value));
+  const ofProduct = all.filter(one => but !== "product" && one["x-cases"]?.product?.[siblings.get("product")?.toLowerCase()]);
+  return ofProduct.length > 0 ? ofProduct : all;
+};
 
 const below = (schemas, siblings, key) =>
-  fitting(schemas, siblings, key).flatMap(one => one.properties?.[key] ?? one.additionalProperties ?? []);
+  fitting([...schemas, ...itemsOf(schemas)], siblings, key).flatMap(one =>
+    casesOf(one, siblings).find(other => other.properties?.[key])?.properties[key] ?? one.properties?.[key] ?? one.additionalProperties ?? []);
+
+// Returns the items of a list, which inherit its words.
+const itemsOf = schemas => [...flat(schemas).flatMap(one => one.items ?? []), ...schemas.filter(one => one.examples).map(({ examples }) => ({ examples }))];
+
+// Returns the keys of a map with their schemas. A key without a description is a vendor's other name for an option.
+const keysOf = (schemas, siblings) => {
+  // A single map may take the place of a list of them.
+  const maps = fitting([...schemas, ...itemsOf(schemas)], siblings).filter(one => one.properties);
+  const keys = maps.map(one => {
+    const cases = casesOf(one, siblings);
+    const own = Object.entries(one.properties).filter(([name, value]) => value.description && !cases.some(other => other.hides.includes(name)));
+    return new Map([...own, ...cases.flatMap(other => Object.entries(other.properties ?? {}))]);
+  });
+  // Until a kind is chosen, only the keys that all kinds share are valid, and those that choose one.
+  const isOpen = maps.length > 1 && !maps.some(one => casesOf(one, siblings).length > 0) && maps.some(one => one.properties.kind?.const ?? one.properties.inject?.const);
+  return keys.flatMap(one => [...one]).filter(([name]) => !isOpen || name === "product" || keys.every(one => one.has(name)));
+};
 
 // Returns the schema in which a design has the same keys as the scenario that it overrides.
 const withDesigns = schema => {
@@ -99,7 +122,7 @@ export const completionsAt = (schema, text, position) => {
 
   let schemas = [withDesigns(schema)];
   for (const at of path.slice(0, -1))
-    schemas = marks[at].key === undefined ? flat(schemas).flatMap(one => one.items ?? []) : below(schemas, siblingsOf(marks, at), marks[at].key);
+    schemas = marks[at].key === undefined ? itemsOf(schemas) : below(schemas, siblingsOf(marks, at), marks[at].key);
   const within = openWithin(marks[own].value);
   if (!within) return null;
 
@@ -108,7 +131,7 @@ export const completionsAt = (schema, text, position) => {
   let key = marks[own].key || (marks[own].value ? undefined : null);
   for (const step of within) {
     schemas = key === undefined ? schemas : below(schemas, siblings, key);
-    if (!step.siblings) schemas = flat(schemas).flatMap(one => one.items ?? []);
+    if (!step.siblings) schemas = itemsOf(schemas);
     siblings = step.siblings ?? new Map();
     key = step.siblings ? step.key : undefined;
   }
@@ -118,10 +141,13 @@ export const completionsAt = (schema, text, position) => {
     if (!found.has(name)) found.set(name, { name: String(name), what: what ?? "", isKey });
   };
   if (key === null) {
-    for (const one of fitting(schemas, siblings))
-      for (const [name, value] of Object.entries(one.properties ?? {})) if (!siblings.has(name)) offer(name, value.description, true);
-  } else {
-    for (const one of flat(key === undefined ? schemas : below(schemas, siblings, key))) {
+    for (const [name, value] of keysOf(schemas, siblings)) if (!siblings.has(name)) offer(name, value.description, true);
+  }
+  // An item of a list may be a word instead of a map.
+  if (key !== null || (within.length === 0 && marks[path.at(-2)]?.key === undefined && siblings.size === 0)) {
+    const values = key ? below(schemas, siblings, key) : schemas;
+    for (const one of [...values, ...flat(values)]) {
+      for (const name of one.examples ?? []) offer(name, "", false);
       if (one.const !== undefined) offer(one.const, one.description, false);
       for (const name of one.enum ?? []) offer(name, "", false);
       if (one.type === "boolean") [true, false].forEach(name => offer(name, "", false));

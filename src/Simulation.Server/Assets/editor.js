@@ -7,17 +7,22 @@ import {
 import { completionsAt } from "./complete.js";
 
 // The editor appears only once it can complete what the user types.
-const schema = await fetch("/new/schema").then(answer => answer.json()).catch(() => null);
+const [schema, usage] = await Promise.all(["/new/schema", "/new/usage"].map(path => fetch(path).then(answer => answer.json()).catch(() => null)));
+const ranks = new Map(usage?.keys.map((key, rank) => [key, rank]));
 
 const complete = ({ state, pos, explicit }) => {
-  const found = completionsAt(schema, state.doc.toString(), pos);
+  const found = schema && completionsAt(schema, state.doc.toString(), pos);
   if (!found || (!explicit && !found.word)) return null;
   // After a complete value, Enter starts a new line.
   if (!explicit && found.offers.some(one => one.name === found.word && !one.isKey)) return null;
   const hasColon = /^\s*:/.test(state.sliceDoc(pos, state.doc.lineAt(pos).to));
   return {
     from: pos - found.word.length,
-    options: found.offers.map(one => ({ label: one.name, detail: one.what, apply: one.name + (one.isKey && !hasColon ? ": " : "") })),
+    options: found.offers.map((one, place) => ({
+      label: one.name, detail: one.what, apply: one.name + (one.isKey && !hasColon ? ": " : ""),
+      // The most used keys come first, and values keep their order.
+      sortText: String(one.isKey ? ranks.get(one.name) ?? ranks.size : place).padStart(5, "0") + one.name,
+    })),
     // Without this, each keystroke disables the open list until a delayed query has run, and Tab leaves the editor.
     update: (_current, _from, _to, context) => complete(context),
   };
@@ -78,6 +83,7 @@ export const createEditor = (host, { onChange, onRun }) => {
       view.setState(EditorState.create({ doc, extensions }));
       view.scrollDOM.scrollTo(0, 0);
     },
+    replace: insert => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert }, userEvent: "input.replace" }),
     showProblems: problems =>
       view.dispatch(setDiagnostics(view.state, problems.filter(one => one.line > 0).map(one => ({
         ...rangeOf(view.state.doc, one), severity: one.warning ? "warning" : "error", message: one.message,

@@ -1,4 +1,6 @@
-"use strict";
+import { finishWork, messageOf, send, startWork } from "./requests.js";
+import { onResults } from "./status.js";
+
 (() => {
   const table = document.getElementById("table");
   const filter = document.getElementById("filter");
@@ -6,11 +8,13 @@
   const button = compare.querySelector("button");
   const ticked = document.getElementById("ticked");
   const campaigns = document.getElementById("campaigns");
-  const keys = new Set();
+  const clear = compare.querySelector("[type=reset]");
+  // The number of designs of each selected run, by its key. It survives the filter and Back.
+  const keys = new Map(JSON.parse(sessionStorage.getItem("selected runs") ?? "[]"));
   const pace = new Map();
   const cards = new Map();
   const OPEN = 3;
-  let stored = 0;
+  let stored = null;
   const count = number => number.toLocaleString("en-US");
 
   const element = (tag, style, text) => {
@@ -22,18 +26,25 @@
 
   // The selection is stored outside the table, which is replaced whenever the runs change.
   const showTicks = () => {
-    let designs = 0;
-    for (const box of table.querySelectorAll("input[name=run]")) {
-      box.checked = keys.has(box.value);
-      if (box.checked) designs += Math.max(1, box.closest("tr").querySelectorAll(".designs .pill").length);
-    }
-    const runs = table.querySelectorAll("input[name=run]:checked").length;
-    button.disabled = designs < 2;
-    ticked.textContent = runs === 0 ? "Select two runs, or one run with several designs." : `${runs} selected`;
+    sessionStorage.setItem("selected runs", JSON.stringify([...keys]));
+    for (const box of table.querySelectorAll("input[name=run]")) box.checked = keys.has(box.value);
+    const hidden = keys.size - table.querySelectorAll("input[name=run]:checked").length;
+    button.disabled = [...keys.values()].reduce((sum, designs) => sum + designs, 0) < 2;
+    clear.hidden = keys.size === 0;
+    ticked.textContent = keys.size === 0 ? "Select two runs, or one run with several designs."
+      : `${keys.size} selected${hidden ? `, of which ${hidden} not in this list` : ""}`;
   };
-  table.addEventListener("change", event => {
-    if (event.target.checked) keys.add(event.target.value);
-    else keys.delete(event.target.value);
+  table.addEventListener("change", ({ target }) => {
+    if (target.checked) keys.set(target.value, Math.max(1, target.closest("tr").querySelectorAll(".designs .pill").length));
+    else keys.delete(target.value);
+    showTicks();
+  });
+  compare.addEventListener("submit", event => {
+    event.preventDefault();
+    location.href = "/compare?" + new URLSearchParams([...keys.keys()].map(key => ["run", key]));
+  });
+  compare.addEventListener("reset", () => {
+    keys.clear();
     showTicks();
   });
 
@@ -45,9 +56,10 @@
   let asked = 0;
   const refresh = async () => {
     const turn = ++asked;
-    const answer = await fetch("/table?" + wanted());
-    const text = await answer.text();
-    if (!answer.ok || turn !== asked) return;
+    const text = await send("/table?" + wanted()).then(answer => answer.text(), () => null);
+    // The next update of the status tries again.
+    if (text === null) stored = null;
+    if (text === null || turn !== asked) return;
     const focused = document.activeElement?.name === "run" ? document.activeElement.value : null;
     // The server escapes this HTML, and the content security policy blocks inline scripts.
     table.innerHTML = text;
@@ -107,8 +119,37 @@
     parts.list = element("div");
     parts.causes.append(parts.why, parts.list);
     parts.causes.addEventListener("toggle", () => explain(parts, one.id));
-    parts.root.append(head, parts.meter, parts.words, parts.causes);
+    parts.list.addEventListener("click", ({ target }) => target.dataset.trial && play(parts, one.id, target));
+    parts.resume = element("p", "figures");
+    parts.opening = Object.assign(element("p", "figures"), { role: "status" });
+    parts.root.append(head, parts.meter, parts.words, parts.resume, parts.causes, parts.opening);
     return parts;
+  };
+
+  // Runs and stores one trial, and opens it in the player.
+  const play = async (parts, id, seed) => {
+    parts.job?.abort();
+    const job = (parts.job = new AbortController());
+    const note = element("span", "", `Running seed ${seed.textContent}\u2026 `);
+    parts.opening.replaceChildren(note, SimlabPlayer.createButton("", () => job.abort(), "Stop"));
+    parts.opening.scrollIntoView({ block: "nearest" });
+    const onProgress = (percent, words) => (note.textContent = `Seed ${seed.textContent}: ${percent} %, ${words} `);
+    try {
+      const work = await startWork(`/new/sweeps/${encodeURIComponent(id)}/${seed.dataset.trial}`, {});
+      const { play: address, said } = await finishWork(work.id, { signal: job.signal, onProgress });
+      if (parts.job !== job) return;
+      parts.opening.replaceChildren(address ? "" : element("span", "bad", said));
+      if (address) location.href = address;
+    } catch (error) {
+      if (parts.job === job) parts.opening.replaceChildren(element("span", "bad", messageOf(error)));
+    }
+  };
+
+  const offerResume = async (parts, id) => {
+    const { command } = await send(`/sweeps/${encodeURIComponent(id)}/resume`).then(answer => answer.json(), () => ({}));
+    if (!parts.isInterrupted) return;
+    if (command) parts.resume.replaceChildren("To resume it, run ", element("code", "command", command));
+    else parts.resume.replaceChildren("To resume it, run the same command again.");
   };
 
   // Fetches the causes as HTML, but only if their section is open and they have changed.
@@ -134,14 +175,19 @@
     cards.set(one.id, parts);
     const rate = speed(one);
     const isDone = one.done >= one.trials;
-    const isOn = !isDone && one.idle_ms < 20000;
+    const isOn = !isDone && !one.interrupted;
+    if (one.interrupted !== parts.isInterrupted) {
+      parts.isInterrupted = one.interrupted;
+      parts.resume.replaceChildren();
+      if (one.interrupted) offerResume(parts, one.id);
+    }
     const held = one.done - one.failed - one.unknown - one.errors;
     for (const [kind, number] of Object.entries({ held, failed: one.failed + one.errors, unknown: one.unknown }))
       parts.bars[kind].style.width = (one.trials ? (100 * number) / one.trials : 0) + "%";
     parts.meter.setAttribute("aria-valuemax", one.trials);
     parts.meter.setAttribute("aria-valuenow", one.done);
     parts.root.classList.toggle("on", isOn);
-    parts.state.textContent = isDone ? "done" : isOn ? "running" : `no progress for ${ago(one.idle_ms)}`;
+    parts.state.textContent = isDone ? "done" : isOn ? "running" : "interrupted";
     parts.words.replaceChildren(`${count(one.done)} of ${count(one.trials)} trials: `,
       element("span", "good", `${count(held)} without failures`), ", ",
       element("span", one.failed ? "bad" : "quiet", `${count(one.failed)} failed`), ", ",
@@ -157,22 +203,16 @@
     return parts.root;
   };
 
-  const live = new EventSource("/live");
-  live.addEventListener("campaigns", event => {
-    const all = JSON.parse(event.data).campaigns;
-    if (!all.length) return;
+  onResults(({ campaigns: all, version }) => {
+    if (version !== stored) {
+      stored = version;
+      refresh();
+    }
     const roots = all.map(show);
     // Moving an element that is already in position would cancel its CSS transition.
-    if (roots.length !== campaigns.children.length || roots.some((root, place) => campaigns.children[place] !== root))
+    if (roots.length > 0 && (roots.length !== campaigns.children.length || roots.some((root, place) => campaigns.children[place] !== root)))
       campaigns.replaceChildren(...roots);
   });
-  live.addEventListener("runs", event => {
-    stored = JSON.parse(event.data).version;
-    refresh();
-  });
-  live.addEventListener("error", () => document.body.classList.add("lost"));
-  live.addEventListener("open", () => document.body.classList.remove("lost"));
-  addEventListener("pagehide", () => live.close());
   addEventListener("pageshow", event => {
     if (event.persisted) location.reload();
   });

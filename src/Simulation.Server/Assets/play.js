@@ -1,20 +1,21 @@
 // The player's page. It shows the original designs, or the last steps of a what-if experiment.
 
-import { rerun, runAndStore, scenarioText, vary } from "./requests.js";
+import { Drafts } from "./drafts.js";
+import { describe, finishWork, messageOf, rerun, scenarioText, startWork } from "./requests.js";
 import { createSearchView } from "./search-view.js";
 import { createSettingsForm } from "./settings-form.js";
-import { WhatIfPanel } from "./what-if-panel.js";
+import { onServerReturn } from "./status.js";
+import { createDownload, WhatIfPanel } from "./what-if-panel.js";
 import { expectsHarm, isExercise } from "./what-if-table.js";
 import {
   addSamples,
   branchOf,
   headingOf,
-  knownBranch,
-  messageOf,
   momentOfHarm,
   questionOf,
   runExperiment,
   SEED_COUNT,
+  settingsOf,
 } from "./what-if.js";
 
 /** @import { Pick } from "../../Simulation.Reports/Html/Assets/player/player.js" */
@@ -25,23 +26,25 @@ import {
 
 /** @typedef {{ keys: string[], steps: Step[] }} Plan The designs and the steps of an experiment. */
 
-const { create, createButton, mount, offerFaults, readPlayback, requestedTime, shareTime } = SimlabPlayer;
+const { create, createButton, followAddress, hashOf, mount, offerFaults, readPlayback } = SimlabPlayer;
 const WARM_UP_MS = 20_000;
+const SEARCHING = "Trying other settings, for up to two minutes…";
 
 const section = /** @type {HTMLElement} */ (document.getElementById("play"));
 const designs = [...section.querySelectorAll("data")].map(readDesign);
 const originals = designs.map(design => design.playback);
 const player = mount(section.appendChild(create("div", "")), originals, {
-  time: requestedTime(),
   expectsHarm: expectsHarm(),
   hasTable: expectsHarm() || isExercise(),
 });
 const panel = new WhatIfPanel();
 const opened = designs.find(design => design.key === section.dataset.run);
-if (opened?.playback) player.reveal(opened.playback.id);
+if (opened?.playback) player.open({ run: opened.playback.id });
 
 /** @type {Plan[]} What the user can undo. The last one is shown. */
 let plans = [];
+/** @type {Plan[] | null} The plans that are being simulated. A further step adds to them. */
+let pending = null;
 /** @type {Column[]} */
 let shownColumns = [];
 /** The designs that were shown when the first step was added. */
@@ -52,8 +55,7 @@ let background = new AbortController();
 let resumeSeeds = () => {};
 let pauseAt = Infinity;
 
-shareTime(() => player.time);
-section.addEventListener("change", updateViewLinks);
+followAddress(player);
 // Without trace hashes, as on real systems, no rerun could be compared with the original.
 const hasHashes = originals.every(run => !run?.clients || run.hashes?.length > 0);
 if ("canRun" in section.dataset && hasHashes) startWhatIf();
@@ -61,7 +63,6 @@ else if (!isExercise()) offerFaults(player);
 
 function startWhatIf() {
   section.prepend(panel.root);
-  showInvitation();
   if (!expectsHarm() && !isExercise()) player.onCard(offerSearch);
   offerFaults(player, {
     add: isExercise() ? null : addFault,
@@ -74,10 +75,17 @@ function startWhatIf() {
     player.pause();
   });
 
-  // The experiment survives a reload, and a visit to the editor or the report.
-  if (history.state?.plans?.length > 0) goTo(history.state.plans);
-  else if (isExercise()) goTo([]);
-  else warmUp();
+  onServerReturn(() => (plans.length > 0 ? resumeSeeds() : restore()));
+  restore();
+}
+
+/** An experiment and a search survive a reload, and a visit to the editor or the report. */
+async function restore() {
+  const search = new URLSearchParams(location.search).get("search");
+  showInvitation();
+  if (history.state?.plans?.length > 0 || isExercise()) await goTo(history.state?.plans ?? []);
+  else if (!search) warmUp();
+  if (search) startJob(SEARCHING, job => showSearch(search, job));
 }
 
 /**
@@ -94,24 +102,8 @@ function shownDesigns() {
   return designs.filter(design => player.shown.includes(design.playback));
 }
 
-/**
- * Points the links to other views at a design that is shown. They are hidden during an experiment, because the stored
- * runs lack its steps. The panel has buttons for these views instead.
- */
-function updateViewLinks() {
-  const shown = shownDesigns();
-  const design = opened && !shown.includes(opened) ? shown[0] : opened;
-  for (const link of /** @type {NodeListOf<HTMLAnchorElement>} */ (
-    document.querySelectorAll("a[data-view]")
-  )) {
-    link.hidden = plans.length > 0;
-    if (design && link.dataset.view === "Step") link.href = `/runs/${design.key}/step`;
-    if (design && link.dataset.view === "Editor") link.href = `/new?name=${design.key}`;
-  }
-}
-
 function currentSteps() {
-  return plans.at(-1)?.steps ?? [];
+  return (pending ?? plans).at(-1)?.steps ?? [];
 }
 
 /** @param {Playback} playback The run of an original or a branch. */
@@ -127,15 +119,20 @@ function backgroundJob() {
 }
 
 /** Fetches the settings, and makes the server compile this scenario's code while the user is still watching. */
-async function warmUp() {
-  const job = backgroundJob();
-  setTimeout(background.abort.bind(background), WARM_UP_MS);
-  try {
-    for (const design of shownDesigns()) await branchOf(design, [], job);
-    await rerun(questionOf(designs[0], []), job);
-  } catch (error) {
-    if (!job.signal.aborted) panel.showRefusal(messageOf(error));
-  }
+function warmUp() {
+  // One tab is enough, and each request takes one of the browser's few connections.
+  navigator.locks.request("warm-up", { ifAvailable: true }, async lock => {
+    if (!lock) return;
+    const job = backgroundJob();
+    setTimeout(background.abort.bind(background), WARM_UP_MS);
+    try {
+      await settingsOf(shownDesigns()[0] ?? designs[0], []);
+      await rerun(questionOf(designs[0], []), job);
+      for (const design of shownDesigns()) if (!job.signal.aborted) await settingsOf(design, []);
+    } catch (error) {
+      if (!job.signal.aborted) panel.showRefusal(messageOf(error));
+    }
+  });
 }
 
 /**
@@ -143,8 +140,9 @@ async function warmUp() {
  * @param {Playback} clicked
  */
 function addFault(fault, clicked) {
-  const keys = plans.at(-1)?.keys ?? [designOf(clicked).key];
-  goTo([...plans, { keys, steps: [...currentSteps(), { words: fault.words, fault }] }]);
+  const earlier = pending ?? plans;
+  const keys = earlier.at(-1)?.keys ?? [designOf(clicked).key];
+  goTo([...earlier, { keys, steps: [...currentSteps(), { words: fault.words, fault }] }]);
 }
 
 /**
@@ -154,20 +152,18 @@ function addFault(fault, clicked) {
  */
 function createForm(pick, close) {
   const design = designOf(pick.playback);
-  if (!knownBranch(design, currentSteps())) background.abort();
-  const branch = branchOf(design, currentSteps(), { signal: new AbortController().signal, onProgress() {} });
-  const form = createSettingsForm(
-    pick,
-    branch.then(one => one.settings),
-    async step => {
-      const next = [...plans, { keys: [design.key], steps: [...currentSteps(), step] }];
-      await goTo(next, error => {
-        if (form.checkVisibility()) throw error;
-        showProblem(error);
-      });
-      if (plans === next && form.isConnected) close();
-    },
-  );
+  const settings = settingsOf(design, currentSteps(), () => {
+    background.abort();
+    queueMicrotask(() => settings.then(resumeUnlessBusy, resumeUnlessBusy));
+  });
+  const form = createSettingsForm(pick, settings, async step => {
+    const next = [...(pending ?? plans), { keys: [design.key], steps: [...currentSteps(), step] }];
+    await goTo(next, error => {
+      if (form.checkVisibility()) throw error;
+      showProblem(error);
+    });
+    if (plans === next && form.isConnected) close();
+  });
   return form;
 }
 
@@ -180,16 +176,49 @@ function offerSearch(card, playback) {
   if (playback.findings.every(finding => finding.verdict !== "Failed")) return;
   const design = designOf(playback);
   const steps = shownColumns.find(column => column.after.playback === playback)?.after.steps ?? [];
-  /** @param {Step} step */
-  const play = step => goTo([...plans, { keys: [design.key], steps: [...steps, step] }]);
   const start = () =>
-    startJob("Trying other settings, for up to two minutes…", async job => {
-      const branch = await branchOf(design, steps, job);
-      const { search } = await vary(questionOf(design, steps), job);
-      panel.showSearch(createSearchView(headingOf(branch), search, branch.settings ?? [], play));
-      panel.root.scrollIntoView({ block: "start" });
+    startJob(SEARCHING, async job => {
+      const context = { key: design.key, steps };
+      const { id } = await startWork("/new/search", {
+        ...questionOf(design, steps),
+        action: "vary",
+        context,
+      });
+      rememberSearch(id);
+      await showSearch(id, job);
     });
   card.firstElementChild?.append(createButton("search-button", start, "Find settings that pass"));
+}
+
+/** @param {string | null} id */
+function rememberSearch(id) {
+  const address = new URL(location.href);
+  if (id) address.searchParams.set("search", id);
+  else address.searchParams.delete("search");
+  history.replaceState(history.state, "", address);
+}
+
+/**
+ * Waits for a search of the server's list, and shows its result.
+ * @param {string} id
+ * @param {Job} job
+ */
+async function showSearch(id, job) {
+  const { search, said, context } = await finishWork(id, job);
+  if (!search) rememberSearch(null);
+  job.signal.throwIfAborted();
+  if (!search) throw new Error(said);
+  /** @type {{ key: string, steps: Step[] }} */
+  const { key, steps } = context;
+  const design = designs.find(one => one.key === key) ?? designs[0];
+  const branch = await branchOf(design, steps, job);
+  /** @param {Step} step */
+  const play = step => goTo([...plans, { keys: [key], steps: [...steps, step] }]);
+  const settings = (await settingsOf(design, steps)) ?? [];
+  panel.showSearch(
+    createSearchView(headingOf(branch), search, settings, play, createDownload(branch.scenario)),
+  );
+  panel.root.scrollIntoView({ block: "start" });
 }
 
 /**
@@ -197,7 +226,7 @@ function offerSearch(card, playback) {
  * @param {Plan[]} next
  * @param {(error: unknown) => void} [onError]
  */
-function goTo(next, onError) {
+async function goTo(next, onError) {
   const { keys = [designs[0].key], steps = [] } = next.at(-1) ?? {};
   const latest = steps.at(-1);
   const chosen = designs.filter(design => keys.includes(design.key));
@@ -207,13 +236,22 @@ function goTo(next, onError) {
     job.signal.throwIfAborted();
     const isForward = next.length > plans.length;
     if (plans.length === 0) compared = shownDesigns();
-    plans = next;
+    [plans, pending] = [next, null];
     show(experiment);
     if (!experiment || !isForward) return;
     panel.root.scrollIntoView({ block: "start" });
     if (latest?.fault) playFault(latest.fault.start, momentOfHarm(mainColumn(experiment), latest.fault));
   };
-  return startJob(`Simulating: ${latest?.words ?? designs[0].name}…`, work, onError);
+
+  /** @param {unknown} error */
+  const offerDownload = async error => {
+    showProblem(error);
+    const described = await describe(questionOf(chosen[0], steps), backgroundJob(), false).catch(() => null);
+    if (described && !pending) panel.showProblem(messageOf(error), described.scenario);
+  };
+  const done = startJob(`Simulating: ${latest?.words ?? designs[0].name}…`, work, onError ?? offerDownload);
+  pending = next;
+  await done.finally(() => pending === next && (pending = null));
 }
 
 /** @param {Experiment} experiment */
@@ -238,8 +276,8 @@ function playFault(start, peak) {
 
 /** @param {string} scenario */
 function edit(scenario) {
-  sessionStorage.setItem("draft what-if", scenario);
-  location.href = `/new?name=what-if#t=${player.time}`;
+  const name = new Drafts(section.dataset.folder ?? "").add(section.dataset.exercise ?? "what-if", scenario);
+  location.href = `/new?${new URLSearchParams({ name })}${hashOf({ time: player.time })}`;
 }
 
 /**
@@ -248,8 +286,11 @@ function edit(scenario) {
  */
 function save(scenario, view) {
   startJob("Running the scenario and writing its report…", async job => {
-    const addresses = await runAndStore(await scenario, job);
-    location.href = `${addresses[view]}#t=${player.time}`;
+    const { id } = await startWork("/new/run", { text: await scenario, name: designs[0].playback.scenario });
+    const work = await finishWork(id, job);
+    job.signal.throwIfAborted();
+    if (!work[view]) throw new Error(work.said);
+    location.href = work[view] + hashOf({ time: player.time });
   });
 }
 
@@ -275,8 +316,13 @@ async function startJob(words, work, onError = showProblem) {
   }
 }
 
+function resumeUnlessBusy() {
+  if (!pending) resumeSeeds();
+}
+
 function cancelJob() {
   currentJob.abort();
+  pending = null;
   panel.clearStatus();
 }
 
@@ -292,22 +338,37 @@ function show(experiment) {
   shownColumns = experiment?.columns ?? [];
   if (experiment) showTable(experiment, mainColumn(experiment));
   else showInvitation();
-  player.show(experiment ? cardsOf(experiment) : originals);
-  const revealed = experiment?.columns.map(column => column.after) ?? compared;
-  revealed.forEach(one => player.reveal(one.playback.id));
-  updateViewLinks();
+  showCards(experiment, experiment && mainColumn(experiment));
+
+  // The stored runs lack the steps of an experiment. The panel has buttons for these views instead.
+  document.querySelectorAll("a[data-view]").forEach(link => link.toggleAttribute("hidden", plans.length > 0));
   history.replaceState({ plans }, "");
 }
 
-/** @param {Experiment} experiment */
-function cardsOf({ columns, isByDesign }) {
+/**
+ * @param {Experiment | null} experiment
+ * @param {Column | null} selected
+ */
+function showCards(experiment, selected) {
+  player.show(experiment && selected ? cardsOf(experiment, selected) : originals);
+  const revealed = experiment?.columns.map(column => column.after) ?? compared;
+  revealed.forEach(one => player.reveal(one.playback.id));
+}
+
+/**
+ * Returns a card for each design, or else those of the selected step and the one before it.
+ * @param {Experiment} experiment
+ * @param {Column} selected
+ */
+function cardsOf({ columns, isByDesign }, selected) {
+  const last = columns.indexOf(selected);
   return isByDesign
-    ? columns.map(({ after }) => ({
+    ? [selected, ...columns.toSpliced(last, 1)].map(({ after }) => ({
         playback: after.playback,
         heading: `${after.design.name}, with your faults`,
         seeds: { runs: after.samples, count: SEED_COUNT },
       }))
-    : columns.slice(-2).map(({ after }, index) => ({
+    : columns.slice(Math.max(0, last - 1), last + 1).map(({ after }, index) => ({
         playback: after.playback,
         heading: headingOf(after),
         isBranch: index > 0,
@@ -330,11 +391,13 @@ function showTable(experiment, selected) {
     undo: () => goTo(plans.slice(0, -1)),
     startOver: () => {
       panel.showSearch(null);
+      rememberSearch(null);
       goTo([]);
     },
     applyToAll: () => goTo([...plans, { keys: compared.map(one => one.key), steps: experiment.steps }]),
     select: column => {
       showTable(experiment, column);
+      showCards(experiment, column);
       /** @type {HTMLElement} */ (panel.root.querySelector("[aria-pressed=true]")).focus();
       resumeSeeds();
     },

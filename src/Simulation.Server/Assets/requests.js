@@ -1,12 +1,26 @@
-// The requests with which the player's page runs a scenario. Each throws an Error whose message is for the user.
+// The requests with which pages run a scenario. Each throws an Error whose message is for the user.
 
 /** @import { Playback } from "../../Simulation.Reports/Html/Assets/player/types.js" */
 
 /**
  * @typedef {object} Job
  * @property {AbortSignal} signal Stops the run.
- * @property {(percent: number) => void} onProgress
+ * @property {(percent: number, note?: string) => void} onProgress The note says why it does not advance.
  */
+
+/**
+ * @typedef {object} Work A run, a table or a search in the server's list.
+ * @property {string} id
+ * @property {string} title A phrase such as "the run of shop.yaml".
+ * @property {number} percent
+ * @property {string} words What it does now, or what it waits for.
+ * @property {number | null} exit Null until it has ended.
+ * @property {string | null} play The page that shows its result.
+ * @property {string | null} report
+ * @property {string | null} step
+ */
+
+/** @typedef {Work & { said: string, search: Search | null, context: any }} WorkDetails */
 
 /**
  * @typedef {object} Question A run with more faults and changed settings.
@@ -33,7 +47,7 @@
 /**
  * @typedef {object} Description
  * @property {string} scenario The scenario that repeats the run.
- * @property {Setting[] | null} settings Null if the run cannot be changed.
+ * @property {Setting[] | null} settings Null unless they were asked for, or if the run cannot be changed.
  * @property {string[]} warnings
  */
 
@@ -63,6 +77,11 @@
 const POLL_MS = 250;
 const NO_RESPONSE = "The server is not responding. Check that 'simlab serve' is still running.";
 
+class Unreachable extends Error {}
+
+/** @param {unknown} error */
+export const messageOf = error => (error instanceof Error ? error.message : String(error));
+
 /** The server's reason for not running a what-if. */
 export class Refusal extends Error {
   /**
@@ -76,47 +95,61 @@ export class Refusal extends Error {
 }
 
 /** @type {(question: Question, job: Job) => Promise<Rerun>} */
-export const rerun = (question, job) => sendWhatIf("run", question, job);
+export const rerun = (question, job) => sendWhatIf({ ...question, settings: false }, job);
 
-/** @type {(question: Question, job: Job) => Promise<Description>} */
-export const describe = (question, job) => sendWhatIf("describe", question, job);
-
-/** @type {(question: Question, job: Job) => Promise<{ search: Search }>} */
-export const vary = (question, job) => sendWhatIf("vary", question, job);
+/** @type {(question: Question, job: Job, settings: boolean) => Promise<Description>} */
+export const describe = (question, job, settings) =>
+  sendWhatIf({ ...question, action: "describe", settings }, job);
 
 /**
  * Returns the last line of the reply to a what-if. Nothing is stored.
- * @param {string} action
- * @param {Question} question
+ * @param {object} body
  * @param {Job} job
  */
-async function sendWhatIf(action, question, { signal, onProgress }) {
-  for await (const line of linesOf(await send("/new/what-if", { ...question, action }, signal))) {
+async function sendWhatIf(body, { signal, onProgress }) {
+  for await (const line of linesOf(await send("/new/what-if", body, signal))) {
     const reply = JSON.parse(line);
     if ("problem" in reply) throw new Refusal(reply.problem, reply.path);
     if (!("percent" in reply)) return reply;
-    onProgress(reply.percent);
+    onProgress(reply.percent, reply.waits ? "waits for another what-if" : "");
   }
   throw new Error(NO_RESPONSE);
 }
 
+/** @type {Set<string>} The ids of the work whose progress this page shows itself. */
+export const followed = new Set();
+
 /**
- * Runs a scenario as the editor does, and returns the addresses of the stored result's views.
- * @param {string} text
- * @param {Job} job
- * @returns {Promise<{ report: string, step: string }>}
+ * Adds work to the server's list.
+ * @param {string} path
+ * @param {object} body
+ * @returns {Promise<WorkDetails>}
  */
-export async function runAndStore(text, { signal, onProgress }) {
-  let status = await (await send("/new/run", { text })).json();
-  const path = `/new/run/${status.id}`;
-  while (status.exit === null) {
-    onProgress(status.percent);
-    await new Promise(resolve => setTimeout(resolve, POLL_MS));
-    status = await (await (signal.aborted ? send(`${path}/stop`, {}) : send(path))).json();
+export const startWork = async (path, body) => (await send(path, body)).json();
+
+/** @param {string} id */
+export const stopWork = id => send(`/new/run/${id}/stop`, {});
+
+/**
+ * Waits until some work has ended, also while the server is away. The job's signal stops the work.
+ * @param {string} id
+ * @param {Job} job
+ * @returns {Promise<WorkDetails>}
+ */
+export async function finishWork(id, { signal, onProgress }) {
+  followed.add(id);
+  for (let percent = 0; ; await new Promise(resolve => setTimeout(resolve, POLL_MS))) {
+    try {
+      /** @type {WorkDetails} */
+      const work = await (await (signal.aborted ? stopWork(id) : send(`/new/run/${id}`))).json();
+      if (work.exit !== null) return work;
+      percent = work.percent;
+      onProgress(percent, work.words);
+    } catch (error) {
+      if (!(error instanceof Unreachable) || signal.aborted) throw error;
+      onProgress(percent, "waits for the server");
+    }
   }
-  signal.throwIfAborted();
-  if (!status.report) throw new Error(status.said);
-  return status;
 }
 
 /**
@@ -133,13 +166,15 @@ export async function scenarioText(name) {
  * @param {object} [body]
  * @param {AbortSignal} [signal]
  */
-async function send(path, body, signal) {
+export async function send(path, body, signal) {
   const headers = { "Content-Type": "application/json" };
   const options = body ? { method: "POST", headers, body: JSON.stringify(body), signal } : {};
   const response = await fetch(path, options).catch(() => null);
   if (response?.ok) return response;
-  if (!response) throw new Error(NO_RESPONSE);
+  if (!response) throw new Unreachable(NO_RESPONSE);
   const reply = await response.json().catch(() => ({}));
+  if (response.status === 403)
+    throw new Error("The server has a new token. Open the address that it printed.");
   throw new Error(reply.problem ?? `The server answered with status ${response.status}.`);
 }
 

@@ -13,8 +13,9 @@ const PRICES_SHOWN = 3;
  * @param {Search} search
  * @param {Setting[]} settings The run's settings.
  * @param {(step: Step) => void} play
+ * @param {HTMLElement} download The link to the run's scenario.
  */
-export function createSearchView(subject, search, settings, play) {
+export function createSearchView(subject, search, settings, play, download) {
   const { passesWith, conflicts, dependsOn, changesTried, defaultsTried, otherVerdicts, isComplete } = search;
   const view = create("details", "search-view", create("summary", "", `Settings tried for “${subject}”`));
 
@@ -51,6 +52,7 @@ export function createSearchView(subject, search, settings, play) {
   view.open = true;
   view.append(
     ...notes.map(note => create("p", "doubtful", note)),
+    create("p", "", download),
     create(
       "dl",
       "",

@@ -1,7 +1,6 @@
 // The second column of the what-if menu: the settings of the clicked component, region or workload.
 
-import { Refusal } from "./requests.js";
-import { messageOf } from "./what-if.js";
+import { messageOf, Refusal } from "./requests.js";
 
 /** @import { Pick } from "../../Simulation.Reports/Html/Assets/player/player.js" */
 /** @import { Owner, Setting } from "./requests.js" */

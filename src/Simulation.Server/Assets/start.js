@@ -1,16 +1,12 @@
 import { createEditor } from "./editor.js";
+import { OpenScenario } from "./open-scenario.js";
+import { finishWork, messageOf, startWork } from "./requests.js";
+import { onServerReturn } from "./status.js";
 
 const byId = id => document.getElementById(id);
-const [scenario, title, run, stop, checked, problems, going, words, report, said, design, drawn, diagram] =
-  ["scenario", "title", "run", "stop", "checked", "problems", "going", "words", "report", "said", "design", "drawn", "diagram"].map(byId);
+const [run, compare, stop, checked, problems, going, words, report, said, design, drawn, diagram] =
+  ["run", "compare-designs", "stop", "checked", "problems", "going", "words", "report", "said", "design", "drawn", "diagram"].map(byId);
 const meter = going.querySelector(".meter");
-let begunWith = "";
-let current = "";
-// The player hands over its what-if scenario as the draft of this name.
-const WHAT_IF = "what-if";
-
-// Edits are saved as drafts, so they survive opening another scenario or the report.
-const draft = name => "draft " + name;
 const element = (tag, style, content) => {
   const made = document.createElement(tag);
   if (style) made.className = style;
@@ -51,6 +47,13 @@ design.addEventListener("change", draw);
 let turn = 0;
 const check = async () => {
   const mine = ++turn;
+  if (!editor.text().trim()) {
+    checked.className = "quiet";
+    checked.textContent = "Press Ctrl+Space to see the keys.";
+    run.disabled = compare.disabled = true;
+    problems.replaceChildren();
+    return;
+  }
   try {
     const answer = await (await post("/new/check", { text: editor.text() })).json();
     if (mine !== turn) return;
@@ -74,7 +77,7 @@ const check = async () => {
     }));
     checked.className = errors ? "bad" : "good";
     checked.textContent = errors ? `${errors === 1 ? "1 problem" : errors + " problems"} must be fixed before running` : "No problems";
-    run.disabled = errors > 0;
+    run.disabled = compare.disabled = errors > 0;
     if (errors) showOutdated("Fix the problems to update the diagram.");
     else draw();
   } catch {
@@ -87,103 +90,80 @@ const changed = () => {
   // Replies about the previous text are ignored.
   turn++;
   drawing++;
-  if (editor.text() === begunWith) sessionStorage.removeItem(draft(current));
-  else sessionStorage.setItem(draft(current), editor.text());
+  scenario.save();
   checked.className = "quiet";
   checked.textContent = "Checking\u2026";
   clearTimeout(soon);
   soon = setTimeout(check, 200);
 };
 
-const open = async () => {
-  const name = scenario.value;
-  title.textContent = scenario.selectedOptions[0]?.dataset.title ?? "";
-  const answer = name === WHAT_IF ? {} : await (await fetch("/new/text?" + new URLSearchParams({ name }))).json();
-  if (name !== scenario.value) return;
-  current = name;
-  begunWith = answer.text ?? "";
-  editor.open(sessionStorage.getItem(draft(name)) ?? begunWith);
-  const addedFault = name === WHAT_IF ? editor.text().split("\n").findIndex(line => line.includes("id: what-if-")) : -1;
+const scenario = new OpenScenario(editor, () => {
+  const addedFault = editor.text().split("\n").findIndex(line => line.includes("id: what-if-"));
   if (addedFault >= 0) editor.select({ line: addedFault + 1, column: Infinity, length: 0 });
   drawing++;
   design.replaceChildren();
   design.hidden = true;
   diagram.replaceChildren();
   check();
-};
-scenario.addEventListener("change", () => {
-  history.replaceState(null, "", "/new#" + encodeURIComponent(scenario.value));
-  document.querySelector(".views").replaceChildren();
-  open();
 });
 
-const show = one => {
+const showProgress = (percent, note) => {
+  meter.firstElementChild.style.width = percent + "%";
+  meter.setAttribute("aria-valuenow", percent);
+  words.className = "";
+  words.textContent = `${percent} %  ${note}`;
+};
+const showBusy = isBusy => {
   going.hidden = false;
-  const isOver = one.exit !== null;
-  meter.firstElementChild.style.width = (isOver ? 100 : one.percent) + "%";
-  meter.setAttribute("aria-valuenow", isOver ? 100 : one.percent);
-  meter.hidden = isOver;
-  stop.hidden = isOver;
-  run.hidden = !isOver;
+  meter.hidden = stop.hidden = !isBusy;
+  run.hidden = compare.hidden = isBusy;
+};
+const showResult = one => {
   const verdict = { 0: ["", "The run finished without failures."], 1: ["bad", "A check failed."], 2: ["doubtful", "The verdict is unknown."] };
-  const [style, sentence] = verdict[one.exit] ?? ["bad", "The run did not finish."];
-  words.className = isOver ? style + " strong" : "";
-  words.textContent = isOver ? sentence : `${one.percent} %  ${one.words}`;
-  report.replaceChildren();
-  if (one.report) {
-    const link = (name, href) => Object.assign(element("a", "strong", name), { href });
-    report.append(link("Player", one.play), " \u00b7 ", link("Report", one.report));
-  }
+  const [style, sentence] = one.play && !one.report ? ["", "The table is ready."] : verdict[one.exit] ?? ["bad", "The run did not finish."];
+  words.className = style + " strong";
+  words.textContent = sentence;
+  const link = (name, href) => Object.assign(element("a", "strong", name), { href });
+  if (one.report) report.append(link("Player", one.play), " \u00b7 ", link("Report", one.report));
+  else if (one.play) report.append(link("Table", one.play));
   said.hidden = !one.said;
   said.textContent = one.said;
 };
 
-const watch = async id => {
-  const started = editor.text();
-  for (;;) {
-    const answer = await fetch("/new/run/" + id).catch(() => null);
-    if (answer?.ok) {
-      const one = await answer.json();
-      show(one);
-      if (one.exit !== null) {
-        // Stay on the editor if the user has kept typing.
-        if (one.report && editor.text() === started && !document.hidden) {
-          const time = SimlabPlayer.requestedTime();
-          location.href = one.play + (time === undefined ? "" : `#t=${time}`);
-        }
-        return;
-      }
-    } else if (answer) return;
-    await new Promise(done => setTimeout(done, 250));
+let job = null;
+const start = async (path, button) => {
+  if (job) return;
+  job = new AbortController();
+  const text = editor.text();
+  showBusy(true);
+  showProgress(0, "starting");
+  report.replaceChildren();
+  said.hidden = true;
+  going.scrollIntoView({ block: "nearest" });
+  try {
+    const { id } = await startWork(path, { text, name: scenario.label });
+    const one = await finishWork(id, { signal: job.signal, onProgress: showProgress });
+    showResult(one);
+    // Stay on the editor if the user has kept typing.
+    if (one.play && editor.text() === text && !document.hidden)
+      location.href = one.play + SimlabPlayer.hashOf({ time: button === run ? SimlabPlayer.requestedMoment().time : undefined });
+  } catch (error) {
+    showResult({ exit: null, said: messageOf(error) });
+  } finally {
+    job = null;
+    showBusy(false);
   }
 };
-
-let id = "";
-run.addEventListener("click", async () => {
-  run.disabled = true;
-  const answer = await (await post("/new/run", { text: editor.text() })).json();
-  run.disabled = false;
-  if (answer.problem) {
-    checked.className = "bad";
-    checked.textContent = answer.problem;
-    return;
-  }
-  id = answer.id;
-  show(answer);
-  going.scrollIntoView({ block: "nearest" });
-  watch(id);
-});
+run.addEventListener("click", () => start("/new/run", run));
+compare.addEventListener("click", () => start("/new/table", compare));
+// Stop takes the place of Run, so it gets the second click of a double click.
+stop.addEventListener("click", event => event.detail > 1 || job?.abort());
 byId("download").addEventListener("click", () => {
   const href = "data:application/yaml;charset=utf-8," + encodeURIComponent(editor.text());
-  const download = current.split(/[/\\]/).pop().replace(/\.ya?ml$/, "") + ".yaml";
+  const download = scenario.label.split(/[/\\]/).pop().replace(/\.ya?ml$/, "") + ".yaml";
   Object.assign(element("a"), { href, download }).click();
 });
-stop.addEventListener("click", () => post(`/new/run/${id}/stop`, {}));
 
-if (sessionStorage.getItem(draft(WHAT_IF)) !== null) scenario.prepend(new Option("Your what-if", WHAT_IF));
-const wanted = new URLSearchParams(location.search).get("name") ?? decodeURIComponent(location.hash.slice(1));
-const firstFile = scenario.querySelector("option[value$='.yaml']")?.value;
-const offered = [...scenario.options].map(option => option.value);
-scenario.value = [wanted, firstFile, "hello-partition", offered[0]].find(name => offered.includes(name));
-SimlabPlayer.shareTime(SimlabPlayer.requestedTime);
-open();
+onServerReturn(() => scenario.reload().then(check));
+SimlabPlayer.shareMoment(SimlabPlayer.requestedMoment);
+scenario.openRequested();

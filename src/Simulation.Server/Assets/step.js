@@ -1,4 +1,6 @@
-"use strict";
+import { send } from "./requests.js";
+import { onServerReturn } from "./status.js";
+
 (() => {
   const section = document.getElementById("step");
   const base = "/runs/" + section.dataset.run;
@@ -11,6 +13,8 @@
   let at = 0;
   let turn = 0;
   let before = new Map();
+  // Repeats the request that failed, or is null.
+  let retry = null;
 
   const element = (tag, style, text) => {
     const cell = document.createElement(tag);
@@ -22,11 +26,23 @@
   const way = record => (record.target ? `${record.source} \u2192 ${record.target}` : record.source);
   const nodeOf = name => name.slice(name.indexOf("@") + 1);
 
-  const ask = async (side, from) => {
+  // Reads a time such as 14.2, 14.2s, 200 ms or 1m30s. Returns nanoseconds, or null for other text.
+  const UNITS = { ns: 1, us: 1e3, "\u00b5s": 1e3, ms: 1e6, s: 1e9, min: 6e10, m: 6e10, h: 36e11 };
+  const PART = /(\d+\.?\d*|\.\d+) *(ns|us|\u00b5s|ms|s|min|m|h) */g;
+  const nanosecondsOf = typed => {
+    const text = typed.trim().toLowerCase().replace(/^[\d.]+$/, "$&s");
+    const parts = [...text.matchAll(PART)];
+    return text && parts.map(([all]) => all).join("") === text
+      ? Math.round(parts.reduce((sum, [, number, unit]) => sum + number * UNITS[unit], 0))
+      : null;
+  };
+
+  // The filter of the list. The input box may have a newer one.
+  let filter = "";
+  const ask = async (side, from, word = filter) => {
     const words = new URLSearchParams({ way: side, from, count: "100" });
-    if (about.value.trim()) words.set("about", about.value.trim());
-    const answer = await (await fetch(`${base}/trace?${words}`)).json();
-    if (answer.problem) throw new Error(answer.problem);
+    if (word) words.set("about", word);
+    const answer = await (await send(`${base}/trace?${words}`)).json();
     byId("gaps").textContent = answer.gaps_note ?? "";
     byId("gaps").hidden = !answer.gaps_note;
     return answer.records;
@@ -46,7 +62,8 @@
     const record = records[at];
     for (const row of list.querySelectorAll("[aria-current]")) row.removeAttribute("aria-current");
     if (!record) {
-      now.textContent = about.value.trim() ? `No events here match ${about.value.trim()}.` : "No event here.";
+      now.textContent = filter ? `No event from here on matches ${filter}.` : "No event here.";
+      remember();
       return;
     }
     const row = list.children[at];
@@ -60,6 +77,16 @@
       element("span", "strong", record.kind), ` ${way(record)} `, element("span", "mono", record.detail));
     mark();
     later();
+    remember();
+  };
+
+  // A reply does not say what was asked, so its request is shown with it.
+  const showRequest = async record => {
+    const client = record.target || record.source;
+    const earlier = record.operation === null ? [] : await ask("before", record.index, String(record.operation)).catch(() => []);
+    const request = earlier.find(one => one.operation === record.operation && one.source === client && one.target);
+    if (request && record === records[at] && !now.querySelector(".request"))
+      now.append(element("span", "request mono quiet", `Request at ${seconds(request.time)} s: ${request.detail}`));
   };
 
   // Highlights the nodes involved in the current event.
@@ -71,11 +98,14 @@
 
   // Node states require a replay, so they are requested only after the user stops stepping.
   let rest = 0;
+  let explaining = 0;
   let asking = null;
   let answered = -1;
   const later = () => {
     clearTimeout(rest);
     asking?.abort();
+    clearTimeout(explaining);
+    explaining = setTimeout(showRequest, 150, records[at]);
     if (records[at].time === answered) return;
     made.textContent = "Replaying the run up to this point\u2026";
     nodes.classList.add("old");
@@ -115,18 +145,22 @@
 
   const load = async (side, from, place) => {
     const mine = ++turn;
+    filter = about.value.trim();
+    retry = () => load(side, from, place);
     document.body.classList.add("busy");
     try {
       const found = await ask(side, from);
       if (mine !== turn) return;
       records = found;
       at = place === "end" ? Math.max(0, found.length - 1) : 0;
-      if (side === "since" && found.length) {
+      if (side !== "last" && found[0]?.index > 0) {
         const earlier = await ask("before", found[0].index);
         if (mine !== turn) return;
         records = [...earlier.slice(-20), ...found];
-        at = records.length - found.length;
+        // A failure has the time of its operation's end, which follows the reply that ended it.
+        at = records.length - found.length + Math.max(0, found.findIndex(one => side === "since" && one.time === Number(from) && one.kind === "operation"));
       }
+      retry = null;
       fill();
       show();
     } catch (problem) {
@@ -145,7 +179,10 @@
     const edge = records[at];
     if (!edge) return;
     const mine = ++turn;
-    const more = by > 0 ? await ask("onward", edge.index + 1) : await ask("before", edge.index);
+    const more = await (by > 0 ? ask("onward", edge.index + 1) : ask("before", edge.index)).catch(problem => {
+      now.textContent = problem.message;
+      return [];
+    });
     if (mine !== turn || !more.length) return;
     if (by > 0) {
       records = [...records, ...more].slice(-WINDOW);
@@ -186,14 +223,30 @@
   scrub.addEventListener("change", () => load("since", scrub.value));
   byId("jump").addEventListener("submit", event => {
     event.preventDefault();
-    const wanted = Math.round(Number(time.value) * 1e9);
-    load("since", Math.min(Math.max(0, wanted || 0), duration || Number.MAX_SAFE_INTEGER));
+    const wanted = nanosecondsOf(time.value || "0");
+    if (wanted === null) now.textContent = `\u201c${time.value}\u201d is not a time. Write it as 14.2, 14.2s, 200ms or 1m30s.`;
+    else if (duration > 1 && wanted > duration) now.textContent = `The run ends at ${duration / 1e9} s.`;
+    else load("since", (scrub.value = position = wanted));
   });
   about.addEventListener("search", () => byId("jump").requestSubmit());
-  const milliseconds = () => Math.round(scrub.value / 1e6);
-  byId("other")?.addEventListener("change", event => (location.href = `/runs/${event.target.value}/step#t=${milliseconds()}`));
-  SimlabPlayer.shareTime(milliseconds);
-  const requested = SimlabPlayer.requestedTime();
-  if (requested) load("since", (scrub.value = requested * 1e6));
-  else go[location.hash === "#wrong" && section.dataset.moment ? "wrong" : "first"]();
+
+  // The time that was asked for, which counts while there is no event.
+  let position = 0;
+  const moment = () => ({ time: (records[at]?.time ?? position) / 1e6, run: section.dataset.id, event: records[at]?.index, about: filter });
+  const remember = SimlabPlayer.shareMoment(moment);
+  byId("other")?.addEventListener("change", ({ target }) =>
+    (location.href = `/runs/${target.value}/step${SimlabPlayer.hashOf({ time: moment().time, about: filter })}`));
+  const open = () => {
+    const requested = SimlabPlayer.requestedMoment();
+    about.value = requested.about ?? "";
+    position = Math.round((requested.time ?? 0) * 1e6);
+    if (Number.isInteger(requested.event)) load("onward", requested.event);
+    else if (position > 0) load("since", position);
+    else go[location.hash === "#wrong" && section.dataset.moment ? "wrong" : "first"]();
+  };
+  addEventListener("hashchange", open);
+  // Back restores the menu to the run that was chosen in it.
+  addEventListener("pageshow", () => byId("other") && (byId("other").value = section.dataset.run));
+  onServerReturn(() => (retry ?? show)());
+  open();
 })();

@@ -22,7 +22,7 @@ const EXERCISE_HELP = "Click a part of the picture to change its settings.";
 export class WhatIfPanel {
   #content = create("div", "");
   #search = create("div", "");
-  #status = Object.assign(create("div", "what-if-status"), { role: "status" });
+  #status = Object.assign(create("div", "what-if-status"), { role: "status", popover: "manual" });
   root = create("div", "what-if-panel", this.#content, this.#search, this.#status);
 
   /** @param {(() => void) | undefined} save Stores the runs of an example, which have no report yet. */
@@ -56,7 +56,6 @@ export class WhatIfPanel {
   showExperiment(experiment, selected, designCount, actions) {
     const { steps, isByDesign, problems } = experiment;
     const { scenario, playback } = selected.after;
-    const href = `data:application/yaml;charset=utf-8,${encodeURIComponent(scenario)}`;
     const title = isExercise()
       ? `'simlab learn ${FILE_NAME}' grades this answer`
       : `'simlab run ${FILE_NAME}' repeats this run, with the fingerprint ${playback.fingerprint}`;
@@ -64,7 +63,7 @@ export class WhatIfPanel {
       ...(steps.length > 0
         ? [createButton("", actions.undo, "Undo"), createButton("", actions.startOver, "Start over")]
         : []),
-      Object.assign(create("a", "", "Download YAML"), { href, download: FILE_NAME, title }),
+      Object.assign(createDownload(scenario), { title }),
       createButton("", () => actions.edit(scenario), "Edit"),
     ];
     if (!isExercise()) {
@@ -107,28 +106,52 @@ export class WhatIfPanel {
    * Shows a progress bar, and returns the function that moves it.
    * @param {string} words
    * @param {() => void} cancel
-   * @returns {(percent: number) => void}
+   * @returns {(percent: number, note?: string) => void}
    */
   showProgress(words, cancel) {
     const bar = Object.assign(create("progress", ""), { max: 100, ariaLabel: "Run progress" });
-    this.#status.replaceChildren(create("p", "", words), bar, createButton("", cancel, "Cancel"));
-    return percent => {
+    const note = create("small", "");
+    this.#showStatus(create("p", "", words, " ", note), bar, createButton("", cancel, "Cancel"));
+    return (percent, text = "") => {
+      SimlabPlayer.setText(note, text);
+
       // Until the run starts, the bar is indeterminate.
       if (percent > 0) bar.value = percent;
     };
   }
 
-  /** @param {string} problem */
-  showProblem(problem) {
-    this.#status.replaceChildren(
+  /**
+   * @param {string} problem
+   * @param {string} [scenario] The scenario that could not run here.
+   */
+  showProblem(problem, scenario) {
+    this.#showStatus(
       create("p", "bad", problem),
+      scenario ? createDownload(scenario) : "",
       createButton("", () => this.clearStatus(), "Close"),
     );
   }
 
   clearStatus() {
     this.#status.replaceChildren();
+    this.#status.togglePopover(false);
   }
+
+  /**
+   * A popover that opens later is in front, so the menu cannot hide this one.
+   * @param {(HTMLElement | string)[]} content
+   */
+  #showStatus(...content) {
+    this.clearStatus();
+    this.#status.append(...content);
+    this.#status.showPopover();
+  }
+}
+
+/** @param {string} scenario */
+export function createDownload(scenario) {
+  const href = `data:application/yaml;charset=utf-8,${encodeURIComponent(scenario)}`;
+  return Object.assign(create("a", "", "Download YAML"), { href, download: FILE_NAME });
 }
 
 /**

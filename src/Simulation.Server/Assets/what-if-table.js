@@ -5,7 +5,7 @@ import { headingOf, SEED_COUNT } from "./what-if.js";
 /** @import { Expectation, Playback, Total } from "../../Simulation.Reports/Html/Assets/player/types.js" */
 /** @import { Branch, Column, Experiment } from "./what-if.js" */
 
-const { create, createButton, sum } = SimlabPlayer;
+const { create, createButton } = SimlabPlayer;
 const ROWS_MAX = 7;
 const FAILED = "failed requests";
 
@@ -179,17 +179,8 @@ function isNotable(before, after, label) {
   );
 }
 
-/**
- * @param {Playback} run
- * @param {string} label
- * @returns {Total | undefined}
- */
-function findTotal(run, label) {
-  const total = run.totals.find(one => one.label === label);
-  if (label !== FAILED || total?.isChosen) return total;
-  const value = sum(run.clients.flatMap(clients => clients.failed));
-  return { label, value, text: value.toLocaleString("en"), isChosen: false };
-}
+/** @type {(run: Playback, label: string) => Total | undefined} */
+const findTotal = (run, label) => run.totals.find(one => one.label === label);
 
 /** @type {(run: Playback, label: string) => Total} */
 const totalOf = (run, label) => findTotal(run, label) ?? { label, text: "–", isChosen: false };

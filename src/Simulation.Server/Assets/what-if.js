@@ -1,10 +1,10 @@
 // Runs a what-if experiment: the same designs again, with more faults and changed settings.
 
-import { describe, rerun } from "./requests.js";
+import { describe, messageOf, rerun } from "./requests.js";
 
 /** @import { Playback } from "../../Simulation.Reports/Html/Assets/player/types.js" */
 /** @import { AddedFault } from "../../Simulation.Reports/Html/Assets/player/what-if-menu.js" */
-/** @import { Job, Question, Rerun } from "./requests.js" */
+/** @import { Job, Question, Rerun, Setting } from "./requests.js" */
 
 /**
  * @typedef {object} Design One original run.
@@ -51,6 +51,9 @@ const BRANCHES_KEPT = 64;
 /** @type {Map<string, Branch>} The latest branches by their question. */
 const branches = new Map();
 
+/** @type {Map<string, Promise<Setting[] | null>>} */
+const settings = new Map();
+
 /**
  * Returns the request for a design after some steps. It always starts from the original scenario.
  * @param {Design} design
@@ -70,12 +73,23 @@ export function questionOf(design, steps) {
 }
 
 /**
- * Returns a branch if it needs no request.
+ * Returns the settings of a design after some steps. They are fetched apart, because the server tests each choice.
  * @param {Design} design
  * @param {Step[]} steps
+ * @param {() => void} beforeRequest Called unless they are known.
  */
-export function knownBranch(design, steps) {
-  return branches.get(JSON.stringify(questionOf(design, steps)));
+export function settingsOf(design, steps, beforeRequest = () => {}) {
+  const question = questionOf(design, steps);
+  const key = JSON.stringify(question);
+  let known = settings.get(key);
+  if (!known) {
+    beforeRequest();
+    const job = { signal: new AbortController().signal, onProgress() {} };
+    known = describe(question, job, true).then(one => one.settings);
+    settings.set(key, known);
+    known.catch(() => settings.delete(key));
+  }
+  return known;
 }
 
 /**
@@ -86,13 +100,13 @@ export function knownBranch(design, steps) {
  * @returns {Promise<Branch>}
  */
 export async function branchOf(design, steps, job) {
-  const known = knownBranch(design, steps);
-  if (known) return known;
   const question = questionOf(design, steps);
+  const known = branches.get(JSON.stringify(question));
+  if (known) return known;
   const run =
     steps.length > 0
       ? await rerun(question, job)
-      : { ...(await describe(question, job)), playback: design.playback };
+      : { ...(await describe(question, job, false)), playback: design.playback };
   run.playback.design = design.playback.design;
   const branch = { ...run, design, steps, samples: [run.playback] };
   branches.set(JSON.stringify(question), branch);
@@ -121,7 +135,10 @@ export async function runExperiment(designs, steps, job) {
 
   for (const [index, design] of designs.entries()) {
     /** @type {Job} */
-    const part = { ...job, onProgress: percent => job.onProgress((100 * index + percent) / designs.length) };
+    const part = {
+      ...job,
+      onProgress: (percent, note) => job.onProgress((100 * index + percent) / designs.length, note),
+    };
     try {
       columns.push({ before: await branchOf(design, [], part), after: await branchOf(design, steps, part) });
     } catch (error) {
@@ -207,9 +224,4 @@ export function momentOfHarm({ before, after }, { start, peak }) {
 /** @param {Branch} branch */
 export function headingOf({ design, steps }) {
   return steps.length === 0 ? `${design.name}, as written` : `+ ${steps[steps.length - 1].words}`;
-}
-
-/** @param {unknown} error */
-export function messageOf(error) {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Simulation.Server.Answers;
 
 namespace Simulation.Server.Gallery;
@@ -149,6 +150,21 @@ internal sealed record Example(
     /// <summary>Returns the recorded run with a key, or null if there is none.</summary>
     public static ExampleRun? FindRun(string key) =>
         All.SelectMany(one => one.Runs).FirstOrDefault(run => run.Key == key);
+
+    /// <summary>Returns the playback of a run, whose first reason answers the example's question.</summary>
+    public string Explain(ExampleRun run)
+    {
+        JsonNode playback = JsonNode.Parse(run.Playback)!;
+        if (!ExampleReasons.All.TryGetValue((Scenario, (string)playback["design"]!), out string? reason))
+        {
+            return run.Playback;
+        }
+
+        string[] reasons = [reason, .. playback["reasons"]!.AsArray().GetValues<string>().Skip(1)];
+        playback["reasons"] = new JsonArray([.. reasons.Select(text => JsonValue.Create(text))]);
+        playback["why"] = string.Join(' ', reasons);
+        return playback.ToJsonString();
+    }
 
     /// <summary>Returns the key of the recorded run at an index, without reading the recording.</summary>
     public string KeyOf(int index) => $"{Scenario}.{Designs.Count(other => other < Designs[index])}";

@@ -117,7 +117,8 @@ internal static class GallerySections
             body.Raw("</details>\n");
         }
 
-        body.Raw("<p><a class=\"action\" href=\"/new\">Run a scenario</a></p>\n</section>\n");
+        body.Raw("<p><a class=\"action\" href=\"/new\">Run a scenario</a> ")
+            .Raw("<a href=\"/new?blank\">New scenario</a></p>\n</section>\n");
     }
 
     private static void WriteFiles(HtmlText body, IEnumerable<OfferedScenario> files)
@@ -125,7 +126,7 @@ internal static class GallerySections
         body.Raw("<ul class=\"gallery\">\n");
         foreach (OfferedScenario file in files)
         {
-            WriteTextTile(body, $"/new#{Uri.EscapeDataString(file.Name)}", file.Name, file.Title);
+            WriteTextTile(body, $"/new?name={Uri.EscapeDataString(file.Name)}", file.Name, file.Title);
         }
 
         body.Raw("</ul>\n");

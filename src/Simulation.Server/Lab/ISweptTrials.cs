@@ -12,7 +12,11 @@ internal interface ISweptTrials
 /// <param name="IsOfThisVersion">Whether this version of simlab ran them. Another version may give different
 /// results for the same seed.</param>
 /// <param name="Of">Returns the trial with a given number, or null if there is none.</param>
-internal sealed record SweptTrials(bool IsOfThisVersion, Func<int, SweptTrial?> Of);
+internal sealed record SweptTrials(bool IsOfThisVersion, Func<int, SweptTrial?> Of)
+{
+    /// <summary>Returns the command that resumes a sweep of so many trials, or null if it is unknown.</summary>
+    public Func<int, string?> ResumeCommand { get; init; } = _ => null;
+}
 
 /// <summary>A description of one trial, for display.</summary>
 /// <param name="Seed">The seed, with the mutations if the sweep was guided.</param>

@@ -16,6 +16,12 @@ internal interface IWorkbench
     /// <summary>The JSON Schema of scenarios, used for completion in the editor.</summary>
     string Schema { get; }
 
+    /// <summary>The keys of the bundled scenarios, with the most used first.</summary>
+    IReadOnlyList<string> KeysByUse { get; }
+
+    /// <summary>The folder whose files are offered. Drafts belong to it.</summary>
+    string Folder { get; }
+
     /// <summary>Returns all problems of a scenario, as <c>simlab validate</c> does.</summary>
     Task<IReadOnlyList<ScenarioProblem>> CheckAsync(string text, CancellationToken cancel);
 
@@ -30,6 +36,17 @@ internal interface IWorkbench
     /// <param name="told">Receives progress updates.</param>
     /// <param name="cancel">Stops the run without storing anything.</param>
     Task<FinishedRun> RunAsync(string text, Action<RunProgress> told, CancellationToken cancel);
+
+    /// <summary>Builds the page of <c>simlab compare</c>. The parameters are those of <see cref="RunAsync"/>.</summary>
+    Task<FinishedRun> TabulateAsync(string text, Action<RunProgress> told, CancellationToken cancel);
+
+    /// <summary>Runs and stores one trial of a sweep, given the sweep's stored specification.</summary>
+    Task<FinishedRun> RunTrialAsync(
+        string brief,
+        int trial,
+        Action<RunProgress> told,
+        CancellationToken cancel
+    );
 
     /// <summary>Answers a what-if, and stores nothing.</summary>
     /// <param name="onProgress">Receives the completed percentage.</param>
@@ -68,7 +85,11 @@ internal sealed record OfferedScenario(string Name, string Title, bool IsFile);
 /// <param name="Length">The number of characters to highlight.</param>
 /// <param name="IsWarning">Whether the scenario can run despite the problem.</param>
 /// <param name="Message">The description, with a suggested fix if there is one.</param>
-internal sealed record ScenarioProblem(int Line, int Column, int Length, bool IsWarning, string Message);
+internal sealed record ScenarioProblem(int Line, int Column, int Length, bool IsWarning, string Message)
+{
+    /// <summary>Whether the scenario is valid, but changes what its exercise forbids.</summary>
+    public bool BreaksRule { get; init; }
+}
 
 /// <summary>The topology diagram of one design of a scenario.</summary>
 /// <param name="Designs">The names of all designs.</param>
@@ -86,4 +107,11 @@ internal sealed record RunProgress(int Percent, string Words);
 /// <param name="Folder">The report's folder relative to the results folder, with forward slashes, or null if
 /// there is no report.</param>
 /// <param name="Said">The text output of the process.</param>
-internal sealed record FinishedRun(int Exit, string? Folder, string Said);
+internal sealed record FinishedRun(int Exit, string? Folder, string Said)
+{
+    /// <summary>The HTML page of a table, or null.</summary>
+    public string? Table { get; init; }
+
+    /// <inheritdoc cref="Rerun.Search"/>
+    public string? Search { get; init; }
+}

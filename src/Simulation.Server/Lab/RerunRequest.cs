@@ -25,6 +25,9 @@ internal sealed record RerunRequest(string Scenario, IReadOnlyList<string> Fault
     /// <summary>The title of the new scenario, or null to list the changes and faults there.</summary>
     public string? Title { get; init; }
 
+    /// <summary>Whether a run leaves out the settings, whose choices take time to test.</summary>
+    public bool OmitsSettings { get; init; }
+
     /// <summary>Whether the run has only its resolved scenario, in which nothing but the seed may change.</summary>
     public bool IsResolved { get; init; }
 

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using Simulation.Reports.Html.Parts;
 using Simulation.Server.Answers;
@@ -25,9 +26,9 @@ internal sealed class PlayRoutes(ServerOptions options, RunCatalogue runs)
     }
 
     /// <summary>Plays the designs that have the seed of a run. Without a playback, the report opens instead.</summary>
-    private Task SendStoredAsync(HttpContext context, string key)
+    private Task SendStoredAsync(HttpContext context, string key, [FromQuery(Name = "run")] string? id)
     {
-        if (runs.FindRun(key) is not var (report, run))
+        if (runs.FindRun(key, id) is not var (report, run))
         {
             return ErrorPage.WriteNotFoundAsync(context);
         }
@@ -73,7 +74,7 @@ internal sealed class PlayRoutes(ServerOptions options, RunCatalogue runs)
         HtmlText player = WriteBody(
             $"data-example=\"{example.Scenario}\"",
             CanRun,
-            example.Runs.Select(run => (run.Key, run.Playback))
+            example.Runs.Select(run => (run.Key, example.Explain(run)))
         );
         HtmlText body = AnswerSection.Write(example).Raw(player.ToString());
         string views = CanRun ? ViewLinks.Of(example, RunView.Player) : "";
@@ -105,14 +106,19 @@ internal sealed class PlayRoutes(ServerOptions options, RunCatalogue runs)
         return Layout.SendAsync(context, Layout.Write(eyebrow, exercise.Title, body, "play.js"));
     }
 
-    private static HtmlText WriteBody(
+    private HtmlText WriteBody(
         string sourceAttribute,
         bool canRun,
         IEnumerable<(string Key, string Playback)> designs
     )
     {
         HtmlText body = new();
-        body.Raw($"<section id=\"play\" {sourceAttribute}{(canRun ? " data-can-run" : "")}>\n")
+        body.Raw($"<section id=\"play\" {sourceAttribute}{(canRun ? " data-can-run" : "")}")
+            .Raw(
+                options.OpenWorkbench is { } bench
+                    ? $" data-folder=\"{SafeFolder.KeyOf(bench.Folder)}\">\n"
+                    : ">\n"
+            )
             .Raw("<h2>Player</h2>\n<noscript><p>This page requires JavaScript.</p></noscript>\n");
         foreach ((string key, string playback) in designs)
         {

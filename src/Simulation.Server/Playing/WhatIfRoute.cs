@@ -3,29 +3,43 @@ using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Simulation.Reports;
 using Simulation.Server.Answers;
 using Simulation.Server.Gallery;
 using Simulation.Server.Lab;
 using Simulation.Server.Runs;
+using Simulation.Server.Starting;
 
 namespace Simulation.Server.Playing;
 
 /// <summary>
 /// Repeats a stored run or an example with changes and more faults. The response has one JSON object per line: the
-/// progress, and then the result. A client cancels the run by closing its request.
+/// progress, and then the result. A client cancels the run by closing its request. A search can instead become
+/// part of the server's work, which outlives the page.
 /// </summary>
 internal sealed class WhatIfRoute(
     IWorkbench workbench,
     RunCatalogue runs,
-    IReadOnlyList<OfferedExercise> exercises
+    IReadOnlyList<OfferedExercise> exercises,
+    WorkRoutes work
 )
 {
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(150);
 
-    public void Map(IEndpointRouteBuilder routes) =>
-        routes.MapPost(SecurityMiddleware.WorkbenchRoot + "/what-if", RerunAsync);
+    /// <summary>The rerun that was requested last. Reruns take turns.</summary>
+    private Task _latest = Task.CompletedTask;
 
-    private async Task RerunAsync(HttpContext context)
+    public void Map(IEndpointRouteBuilder routes)
+    {
+        routes.MapPost(SecurityMiddleware.WorkbenchRoot + "/what-if", context =>
+            AnswerAsync(context, StreamAsync)
+        );
+        routes.MapPost(SecurityMiddleware.WorkbenchRoot + "/search", context =>
+            AnswerAsync(context, SearchAsync)
+        );
+    }
+
+    private async Task AnswerAsync(HttpContext context, Func<HttpContext, Request, Task> answer)
     {
         Request? request = await JsonRequest
             .ReadAsync(context, Request.Fields, Request.Read)
@@ -47,16 +61,65 @@ internal sealed class WhatIfRoute(
             return;
         }
 
+        await answer(context, request with { WhatIf = whatIf }).ConfigureAwait(false);
+    }
+
+    private Task SearchAsync(HttpContext context, Request request)
+    {
+        async Task<FinishedRun> RunAsync(Action<RunProgress> told, CancellationToken cancel)
+        {
+            Rerun found = await workbench
+                .RerunAsync(
+                    request.WhatIf with
+                    {
+                        Action = RerunAction.Vary,
+                    },
+                    percent => told(new(percent, "trying other settings")),
+                    cancel
+                )
+                .ConfigureAwait(false);
+            ExitCode exit = found.Search is null ? ExitCode.WrongInput : ExitCode.Held;
+            return new((int)exit, null, string.Join('\n', found.Problems)) { Search = found.Search };
+        }
+
+        var stored = runs.FindRun(request.Run);
+        Example? example = Example.All.FirstOrDefault(one => one.Runs.Any(run => run.Key == request.Run));
+        return work.StartAsync(
+            context,
+            new(
+                $"the search for settings of {stored?.Report.Scenario ?? example?.Scenario}",
+                $"search {request.Run} {request.Context}",
+                RunAsync
+            )
+            {
+                IsSearch = true,
+                Page = example?.Address ?? $"/runs/{stored?.Run.Key}/play",
+                Context = request.Context,
+            }
+        );
+    }
+
+    private async Task StreamAsync(HttpContext context, Request request)
+    {
         context.Response.ContentType = "application/x-ndjson";
         int percent = 0;
-        Task<Rerun> rerun = workbench.RerunAsync(whatIf, done => percent = done, context.RequestAborted);
+        Task<Rerun> rerun = workbench.RerunAsync(
+            request.WhatIf,
+            done => percent = done,
+            context.RequestAborted
+        );
+        Task earlier = Interlocked.Exchange(ref _latest, rerun);
         while (
             await Task.WhenAny(rerun, Task.Delay(ProgressInterval, context.RequestAborted))
                 .ConfigureAwait(false) != rerun
         )
         {
             context.RequestAborted.ThrowIfCancellationRequested();
-            await SendLineAsync(context, new JsonObject { ["percent"] = percent }).ConfigureAwait(false);
+            await SendLineAsync(
+                    context,
+                    new JsonObject { ["percent"] = percent, ["waits"] = !earlier.IsCompleted }
+                )
+                .ConfigureAwait(false);
         }
 
         await SendLineAsync(context, ToJson(await rerun.ConfigureAwait(false))).ConfigureAwait(false);
@@ -109,6 +172,9 @@ internal sealed class WhatIfRoute(
             "a run's key in 'run', a list of strings in 'faults', and optionally a map of strings in 'changes' "
             + "and run, describe or vary in 'action'";
 
+        /// <inheritdoc cref="WorkOrder.Context"/>
+        public string? Context { get; init; }
+
         public static Request? Read(JsonElement body)
         {
             JsonElement? Optional(string name) =>
@@ -128,13 +194,17 @@ internal sealed class WhatIfRoute(
                     ]
                     : [],
                 Title = Optional("title")?.GetString(),
+                OmitsSettings = Optional("settings")?.GetBoolean() == false,
             };
             string run = body.GetProperty("run").GetString() ?? "";
             return Optional("action")?.GetString() switch
             {
                 null or "run" => new(run, whatIf),
                 "describe" => new(run, whatIf with { Action = RerunAction.Describe }),
-                "vary" => new(run, whatIf with { Action = RerunAction.Vary }),
+                "vary" => new(run, whatIf with { Action = RerunAction.Vary })
+                {
+                    Context = Optional("context")?.GetRawText(),
+                },
                 _ => null,
             };
         }

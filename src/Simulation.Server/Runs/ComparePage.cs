@@ -33,7 +33,7 @@ internal static class ComparePage
         body.Raw("<section>\n");
         ComparisonSection.Cautions(body, comparison);
         body.Raw("</section>\n");
-        return Layout.Write("comparison", comparison.Title, body);
+        return Layout.Write("comparison", comparison.Title, body, "status.js");
     }
 
     private static void WriteBaselineChoice(HtmlText body, Comparison comparison, IReadOnlyList<string> keys)

@@ -41,6 +41,7 @@ internal static class HomePage
         body.Raw("<form id=\"compare\" action=\"/compare\" method=\"get\">\n<div id=\"table\">\n")
             .Raw(RunTable.Write(all, filter).ToString())
             .Raw("</div>\n<p class=\"bar\"><button type=\"submit\">Compare selected</button> ")
+            .Raw("<button type=\"reset\" hidden>Clear</button> ")
             .Raw("<span id=\"ticked\" class=\"quiet\" role=\"status\"></span></p>\n</form>\n</section>\n");
         string title = isFiltered || options.OpenWorkbench is null ? "Results" : "What do you want to break?";
         return Layout.Write("simlab", title, body, "home.js");

@@ -43,6 +43,12 @@ internal sealed class RunCatalogue(string root)
             : null
         );
 
+    /// <summary>Returns the run with an id in the report of a key, or else the run of that key.</summary>
+    public (StoredReport Report, StoredRun Run)? FindRun(string key, string? id) =>
+        FindRun(key) is var (report, run)
+            ? (report, report.Runs.FirstOrDefault(one => one.Id == id, run))
+            : null;
+
     /// <summary>Returns the most recently stored run with an id, or null if there is none.</summary>
     public (StoredReport Report, StoredRun Run)? FindRunById(string id) =>
         ReadCurrent<(StoredReport, StoredRun)?>(() =>

@@ -37,7 +37,12 @@ internal sealed class RunRoutes(ServerOptions options, RunCatalogue runs)
     private async Task CompareAsync(HttpContext context, string[] run, int baseline = 0)
     {
         List<string> keys = [.. run.Distinct()];
-        List<StoredReport> reports = [.. keys.Select(runs.FindReport).OfType<StoredReport>()];
+
+        // The first is the baseline.
+        List<StoredReport> reports =
+        [
+            .. keys.Select(runs.FindReport).OfType<StoredReport>().OrderBy(report => report.WrittenAt),
+        ];
         if (reports.Count < keys.Count || keys.Count is 0 or > ComparedRunsMax)
         {
             await RefuseAsync(context, $"Select between 2 and {ComparedRunsMax} existing runs.")

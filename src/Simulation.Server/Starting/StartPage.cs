@@ -11,30 +11,35 @@ namespace Simulation.Server.Starting;
 /// </summary>
 internal static class StartPage
 {
-    /// <summary>Returns the page's HTML, with a menu of the given scenarios.</summary>
+    /// <summary>Returns the page's HTML, with a menu of the workbench's scenarios.</summary>
     /// <param name="name">The scenario or run key that the page's address names, or empty.</param>
     /// <param name="stored">The run with that key, or null.</param>
     public static string Write(
-        IReadOnlyList<OfferedScenario> scenarios,
+        IWorkbench workbench,
         string name,
         (StoredReport Report, StoredRun Run)? stored
     )
     {
         HtmlText body = new();
-        body.Raw("<section id=\"start\">\n<noscript><p>This page requires JavaScript.</p></noscript>\n")
+        IReadOnlyList<OfferedScenario> scenarios = workbench.Scenarios();
+        body.Raw($"<section id=\"start\" data-folder=\"{SafeFolder.KeyOf(workbench.Folder)}\" data-name=\"")
+            .Text(stored?.Run.Key ?? name)
+            .Raw("\">\n<noscript><p>This page requires JavaScript.</p></noscript>\n")
             .Raw("<p class=\"bar\"><label>Start from <select id=\"scenario\" autocomplete=\"off\">\n");
         string views = Example.Find(name) is { } example ? ViewLinks.Of(example, RunView.Editor) : "";
         if (stored is var (report, run))
         {
-            WriteOption(body, name, report.Title, $"{report.Scenario}: {run.Label}");
+            WriteOption(body, run.Key, report.Title, $"{report.Scenario}: {run.Label}");
             views = ViewLinks.Of(report, run, RunView.Editor, canEdit: true);
         }
 
         WriteGroup(body, "Files in this folder", scenarios.Where(one => one.IsFile));
         WriteGroup(body, "Bundled scenarios", scenarios.Where(one => !one.IsFile));
-        body.Raw("</select></label></p>\n<p id=\"title\" class=\"quiet\"></p>\n")
+        body.Raw("</select></label> <button id=\"blank\" type=\"button\">New scenario</button></p>\n")
+            .Raw("<p id=\"title\" class=\"quiet\"></p>\n<p id=\"draft\" class=\"bar\" role=\"status\"></p>\n")
             .Raw("<div class=\"panes\"><div><div id=\"editor\"></div>\n")
             .Raw("<p class=\"bar\"><button id=\"run\" type=\"button\" class=\"main\" disabled>Run</button> ")
+            .Raw("<button id=\"compare-designs\" type=\"button\" disabled>Compare in a table</button> ")
             .Raw("<button id=\"stop\" type=\"button\" hidden>Stop</button> ")
             .Raw("<button id=\"download\" type=\"button\">Download YAML</button> ")
             .Raw("<span id=\"checked\" role=\"status\" class=\"quiet\"></span></p>\n")
@@ -46,7 +51,7 @@ internal static class StartPage
             .Raw(
                 "<p id=\"words\" role=\"status\"></p><p id=\"report\"></p><pre id=\"said\" hidden></pre></div>\n"
             )
-            .Raw("<p class=\"quiet\">Your edits run as a copy and do not change the file. ")
+            .Raw("<p class=\"quiet\">Your edits are a draft in this browser, and do not change the file. ")
             .Raw("Press Ctrl+Space for completions and Ctrl+Enter to run.</p>\n")
             .Raw("</div>\n<aside id=\"preview\" aria-label=\"Topology\"><p class=\"bar\"><b>Topology</b> ")
             .Raw(

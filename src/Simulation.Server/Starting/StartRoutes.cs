@@ -9,7 +9,7 @@ using Simulation.Server.Runs;
 namespace Simulation.Server.Starting;
 
 /// <summary>The routes of the scenario editor.</summary>
-internal sealed class StartRoutes(IWorkbench workbench, StartedRuns started, RunCatalogue runs) : IDisposable
+internal sealed class StartRoutes(IWorkbench workbench, RunCatalogue runs) : IDisposable
 {
     /// <summary>Allows one validation at a time, because a large scenario occupies a core.</summary>
     private readonly SemaphoreSlim _validationLock = new(1);
@@ -21,20 +21,15 @@ internal sealed class StartRoutes(IWorkbench workbench, StartedRuns started, Run
         routes.MapRead(SecurityMiddleware.WorkbenchRoot + "/schema", SendSchemaAsync);
         routes.MapPost(SecurityMiddleware.WorkbenchRoot + "/check", CheckAsync);
         routes.MapPost(SecurityMiddleware.WorkbenchRoot + "/topology", DrawAsync);
-        routes.MapPost(SecurityMiddleware.WorkbenchRoot + "/run", RunAsync);
-        routes.MapRead(SecurityMiddleware.WorkbenchRoot + "/run/{id}", SendStatusAsync);
-        routes.MapPost(SecurityMiddleware.WorkbenchRoot + "/run/{id}/stop", StopAsync);
+        routes.MapRead(SecurityMiddleware.WorkbenchRoot + "/usage", SendUsageAsync);
     }
 
     /// <inheritdoc/>
     public void Dispose() => _validationLock.Dispose();
 
     /// <summary>Sends the editor, which opens the scenario of a stored run or an example if one is named.</summary>
-    private Task SendPageAsync(HttpContext context, string? name) =>
-        Layout.SendAsync(
-            context,
-            StartPage.Write(workbench.Scenarios(), name ?? "", runs.FindRun(name ?? ""))
-        );
+    private Task SendPageAsync(HttpContext context, string? name, string? run) =>
+        Layout.SendAsync(context, StartPage.Write(workbench, name ?? "", runs.FindRun(name ?? "", run)));
 
     private Task SendScenarioAsync(HttpContext context, string name = "") =>
         (workbench.Text(name) ?? ScenarioOf(runs.FindRun(name)?.Run)) is { } text
@@ -54,6 +49,9 @@ internal sealed class StartRoutes(IWorkbench workbench, StartedRuns started, Run
         context.Response.ContentType = "application/schema+json";
         return context.Response.WriteAsync(workbench.Schema, context.RequestAborted);
     }
+
+    private Task SendUsageAsync(HttpContext context) =>
+        JsonResponse.SendAsync(context, new JsonMap().With("keys", workbench.KeysByUse));
 
     private async Task CheckAsync(HttpContext context)
     {
@@ -104,41 +102,6 @@ internal sealed class StartRoutes(IWorkbench workbench, StartedRuns started, Run
         }
     }
 
-    private async Task RunAsync(HttpContext context)
-    {
-        if (await ReadScenarioAsync(context).ConfigureAwait(false) is not { } text)
-        {
-            return;
-        }
-
-        await (
-            started.Start(text) is { } run
-                ? JsonResponse.SendAsync(context, ToJson(run))
-                : JsonResponse.SendProblemAsync(
-                    context,
-                    StatusCodes.Status429TooManyRequests,
-                    $"{StartedRuns.ConcurrentRunsMax} scenarios are already running. "
-                        + "Wait for one to finish, or stop it."
-                )
-        ).ConfigureAwait(false);
-    }
-
-    private Task SendStatusAsync(HttpContext context, string id) =>
-        started.Find(id) is { } run
-            ? JsonResponse.SendAsync(context, ToJson(run))
-            : SendUnknownRunAsync(context);
-
-    private Task StopAsync(HttpContext context, string id)
-    {
-        if (started.Find(id) is not { } run)
-        {
-            return SendUnknownRunAsync(context);
-        }
-
-        run.Stop();
-        return JsonResponse.SendAsync(context, ToJson(run));
-    }
-
     /// <summary>
     /// Returns the scenario text of a request. If the request is invalid, sends an error and returns null.
     /// </summary>
@@ -154,21 +117,4 @@ internal sealed class StartRoutes(IWorkbench workbench, StartedRuns started, Run
             .With("line", problem.Line)
             .With("message", problem.Message)
             .With("warning", problem.IsWarning);
-
-    private static JsonMap ToJson(StartedRun run) =>
-        new JsonMap()
-            .With("exit", run.Result?.Exit)
-            .With("id", run.Id)
-            .With("percent", run.Progress.Percent)
-            .With("play", AddressOf(run, "play"))
-            .With("report", AddressOf(run, "report"))
-            .With("said", run.Result?.Said ?? "")
-            .With("step", AddressOf(run, "step"))
-            .With("words", run.Progress.Words);
-
-    private static string? AddressOf(StartedRun run, string view) =>
-        run.Result?.Folder is { } folder ? $"/runs/{SafeFolder.KeyOf(folder)}/{view}" : null;
-
-    private static Task SendUnknownRunAsync(HttpContext context) =>
-        JsonResponse.SendProblemAsync(context, StatusCodes.Status404NotFound, "No recent run has this id.");
 }

@@ -19,6 +19,8 @@ internal static class StepPage
         HtmlText body = new();
         body.Raw("<section id=\"step\" data-run=\"")
             .Text(run.Key)
+            .Raw("\" data-id=\"")
+            .Text(run.Id)
             .Raw($"\" data-duration=\"{duration}\" data-moment=\"{firstFailureTime}\">\n")
             .Raw("<noscript><p>This page requires JavaScript.</p></noscript>\n");
         WriteRunSelector(body, report, run);
@@ -35,9 +37,7 @@ internal static class StepPage
                     ? "</span>\n"
                     : "<button type=\"button\" data-go=\"wrong\">First failure</button></span>\n"
             )
-            .Raw(
-                "<label>Time <input id=\"time\" inputmode=\"decimal\" size=\"13\" autocomplete=\"off\"> s</label>\n"
-            )
+            .Raw("<label>Time <input id=\"time\" size=\"13\" autocomplete=\"off\"> s</label>\n")
             .Raw("<label>Filter <input id=\"about\" type=\"search\" size=\"20\" autocomplete=\"off\" ")
             .Raw("placeholder=\"node, key, message\"></label>\n<button type=\"submit\">Go</button></form>\n")
             .Raw("<p id=\"now\" role=\"status\" class=\"finding\">Loading the events. ")

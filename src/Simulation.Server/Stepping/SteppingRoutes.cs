@@ -26,8 +26,8 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
     /// <inheritdoc/>
     public void Dispose() => _replayLock.Dispose();
 
-    private Task SendStepPageAsync(HttpContext context, string key) =>
-        runs.FindRun(key) is { } found
+    private Task SendStepPageAsync(HttpContext context, string key, string? run) =>
+        runs.FindRun(key, run) is { } found
             ? Layout.SendAsync(
                 context,
                 StepPage.Write(found.Report, found.Run, options.OpenWorkbench is not null)
@@ -190,6 +190,7 @@ internal sealed class SteppingRoutes(ServerOptions options, RunCatalogue runs) :
             .With("detail", record.Detail)
             .With("index", record.Index)
             .With("kind", record.Kind)
+            .With("operation", record.Operation)
             .With("source", record.Source)
             .With("target", record.Target)
             .With("time", record.Time);

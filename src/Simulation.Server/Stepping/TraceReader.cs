@@ -1,5 +1,4 @@
 using System.Buffers.Text;
-using System.Text;
 using System.Text.Json;
 using Simulation.Reports.Files;
 
@@ -19,15 +18,17 @@ internal sealed record TraceRecord(
     string Source,
     string Target,
     string Detail
-);
+)
+{
+    /// <summary>The number of the client's operation that the event belongs to, or null.</summary>
+    public long? Operation { get; init; }
+}
 
 /// <summary>
 /// Finds records in a compressed trace. Each query scans from the start, and nothing is cached.
 /// </summary>
 internal static class TraceReader
 {
-    private static readonly byte[] TimeKey = "\"time\":"u8.ToArray();
-
     /// <summary>Returns the matching records in chronological order.</summary>
     /// <exception cref="InvalidDataException">The file is not a valid trace.</exception>
     public static IReadOnlyList<TraceRecord> Read(
@@ -37,7 +38,7 @@ internal static class TraceReader
     )
     {
         Queue<(long Index, byte[] Line)> found = new();
-        byte[] about = Encoding.UTF8.GetBytes(query.About[(query.About.IndexOf('=') + 1)..]);
+        TraceFilter? filter = query.About.Length == 0 ? null : new(query.About);
         long index = -1;
         events.Scan(Take, cancel);
         return [.. found.Select(one => Parse(one.Index, one.Line))];
@@ -50,10 +51,8 @@ internal static class TraceReader
                 return false;
             }
 
-            if (
-                IsBeforeWindow(query, index, line)
-                || (about.Length > 0 && !Mentions(line, about, query.About))
-            )
+            // The filter must also see the requests before the window.
+            if (filter?.Keeps(line) == false || IsBeforeWindow(query, index, line))
             {
                 return true;
             }
@@ -76,33 +75,21 @@ internal static class TraceReader
             TraceDirection.Before or TraceDirection.Last => false,
         };
 
-    /// <summary>
-    /// Returns whether a record mentions a word. A byte search rules out most lines without parsing them.
-    /// </summary>
-    private static bool Mentions(ReadOnlySpan<byte> line, byte[] about, string word)
-    {
-        if (line.IndexOf(about) < 0)
-        {
-            return false;
-        }
+    /// <summary>Reads the field of an operation's own record, or else that of a message.</summary>
+    public static long? OperationOf(ReadOnlySpan<byte> line) =>
+        NumberAfter(line, "\"operation\":"u8) ?? NumberAfter(line, " Operation="u8);
 
-        TraceRecord record = Parse(0, line.ToArray());
-        return TraceFocus.Holds(record.Source, word)
-            || TraceFocus.Holds(record.Target, word)
-            || TraceFocus.Holds(record.Detail, word)
-            || record.Kind == word;
-    }
+    private static long? NumberAfter(ReadOnlySpan<byte> line, ReadOnlySpan<byte> key) =>
+        line.LastIndexOf(key) is >= 0 and var at
+        && Utf8Parser.TryParse(line[(at + key.Length)..], out long number, out _)
+            ? number
+            : null;
 
     /// <summary>Reads the time without parsing the JSON, since it is the last field of each line.</summary>
-    private static long ParseTime(ReadOnlySpan<byte> line)
-    {
-        int key = line.LastIndexOf(TimeKey);
-        return key >= 0 && Utf8Parser.TryParse(line[(key + TimeKey.Length)..], out long time, out _)
-            ? time
-            : 0;
-    }
+    private static long ParseTime(ReadOnlySpan<byte> line) => NumberAfter(line, "\"time\":"u8) ?? 0;
 
-    private static TraceRecord Parse(long index, byte[] line)
+    /// <exception cref="InvalidDataException">The line is not a valid record.</exception>
+    public static TraceRecord Parse(long index, byte[] line)
     {
         try
         {
@@ -115,7 +102,10 @@ internal static class TraceReader
                 GetString(root, "source"),
                 GetString(root, "target"),
                 GetString(root, "detail")
-            );
+            )
+            {
+                Operation = OperationOf(line),
+            };
         }
         catch (Exception wrong) when (wrong is JsonException or InvalidOperationException)
         {

@@ -18,7 +18,8 @@ internal static class SweepCauses
     /// <param name="sweep">The sweep's status.</param>
     /// <param name="trials">The sweep's trials, or null if its specification cannot be read.</param>
     /// <param name="runs">The stored runs, which are searched for counterexamples.</param>
-    public static HtmlText Write(CampaignStanding sweep, SweptTrials? trials, RunCatalogue runs)
+    /// <param name="canRun">Whether a click on a seed can run it.</param>
+    public static HtmlText Write(CampaignStanding sweep, SweptTrials? trials, RunCatalogue runs, bool canRun)
     {
         HtmlText text = new();
         if (trials is { IsOfThisVersion: false })
@@ -33,7 +34,7 @@ internal static class SweepCauses
         text.Raw("<ol class=\"causes\">\n");
         foreach (FailureCause cause in sweep.Causes.Take(CausesShown))
         {
-            WriteCause(text, cause, trials, runs);
+            WriteCause(text, cause, trials, runs, canRun);
         }
 
         if (sweep.ContradictedTrials.Length > 0)
@@ -41,7 +42,7 @@ internal static class SweepCauses
             text.Raw("<li>")
                 .Element("h4", "Not deterministic: the result changed when run again", "bad")
                 .Raw("\n");
-            WriteSeeds(text, sweep.ContradictedTrials, sweep.Contradicted, trials);
+            WriteSeeds(text, sweep.ContradictedTrials, sweep.Contradicted, trials, canRun);
             text.Raw("</li>\n");
         }
 
@@ -51,7 +52,13 @@ internal static class SweepCauses
             : text;
     }
 
-    private static void WriteCause(HtmlText text, FailureCause cause, SweptTrials? trials, RunCatalogue runs)
+    private static void WriteCause(
+        HtmlText text,
+        FailureCause cause,
+        SweptTrials? trials,
+        RunCatalogue runs,
+        bool canRun
+    )
     {
         (string style, string sign, string word) = cause.Verdict switch
         {
@@ -77,7 +84,7 @@ internal static class SweepCauses
             text.Element("p", Prose.Sentence(cheapest.Because.ReplaceLineEndings(" ")), "because").Raw("\n");
         }
 
-        WriteSeeds(text, cause.Cheapest.Select(trial => trial.Trial), cause.Count, trials);
+        WriteSeeds(text, cause.Cheapest.Select(trial => trial.Trial), cause.Count, trials, canRun);
         WriteCounterexample(text, cause, runs);
         if (trials?.Of(cheapest.Trial) is { } again)
         {
@@ -88,21 +95,43 @@ internal static class SweepCauses
     }
 
     /// <summary>Writes the seeds grouped by design, so that each design is named once.</summary>
-    private static void WriteSeeds(HtmlText text, IEnumerable<int> shown, int count, SweptTrials? trials)
+    private static void WriteSeeds(
+        HtmlText text,
+        IEnumerable<int> shown,
+        int count,
+        SweptTrials? trials,
+        bool canRun
+    )
     {
         if (trials is null)
         {
             return;
         }
 
-        List<SweptTrial> named = [.. shown.Select(trials.Of).OfType<SweptTrial>()];
+        List<(int Number, SweptTrial Trial)> named =
+        [
+            .. from number in shown
+            let trial = trials.Of(number)
+            where trial is not null
+            select (number, trial),
+        ];
         text.Raw("<p class=\"seeds\">");
-        foreach (IGrouping<string, SweptTrial> cell in named.GroupBy(trial => trial.Cell))
+        foreach (var cell in named.GroupBy(one => one.Trial.Cell, StringComparer.Ordinal))
         {
-            text.Raw(cell.Count() == 1 ? "Seed " : "Seeds ")
-                .Element("span", string.Join(", ", cell.Select(trial => trial.Seed)), "strong")
-                .Text(cell.Key.Length > 0 ? $" with {cell.Key}" : "")
-                .Raw("<br>");
+            text.Raw(cell.Count() == 1 ? "Seed " : "Seeds ");
+            foreach ((int index, (int number, SweptTrial trial)) in cell.Index())
+            {
+                text.Raw(index == 0 ? "" : ", ")
+                    .Raw(
+                        canRun
+                            ? $"<button type=\"button\" data-trial=\"{number}\" title=\"Play this seed\">"
+                            : "<b>"
+                    )
+                    .Text(trial.Seed)
+                    .Raw(canRun ? "</button>" : "</b>");
+            }
+
+            text.Text(cell.Key.Length > 0 ? $" with {cell.Key}" : "").Raw("<br>");
         }
 
         text.Text(count > named.Count ? $"and {Figures.Some(count - named.Count, "trial")} more" : "")

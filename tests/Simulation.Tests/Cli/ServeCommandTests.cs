@@ -24,7 +24,6 @@ public sealed class ServeCommandTests : IDisposable
         using HttpClient client = new();
 
         string page = await client.GetStringAsync(address, Cancel);
-        await using Stream live = await client.GetStreamAsync(address + "live", Cancel);
         using Process interrupt = Process.Start("kill", ["-INT", $"{simlab.Id}"]);
         await simlab.WaitForExitAsync(Cancel);
 

@@ -14,7 +14,7 @@ public sealed class ServerInputTests
     [Theory]
     [InlineData("", HttpStatusCode.OK)]
     [InlineData("table", HttpStatusCode.OK)]
-    [InlineData("live", HttpStatusCode.OK)]
+    [InlineData("status", HttpStatusCode.OK)]
     [InlineData("assets/home.js", HttpStatusCode.OK)]
     [InlineData("nothing", HttpStatusCode.NotFound)]
     public async Task Head_has_the_status_of_get(string path, HttpStatusCode status)

@@ -111,7 +111,7 @@ internal sealed class Site : IDisposable
     public static async Task<string> RunFromPageAsync(HttpClient client, string text)
     {
         string status = await PostAsync(client, "new/run", text);
-        string id = Regex.Match(status, @"""id"": ?""(\d+)""").Groups[1].Value;
+        string id = Regex.Match(status, @"""id"": ?""(\w+)""").Groups[1].Value;
         while (Regex.IsMatch(status, @"""exit"": ?null"))
         {
             await Task.Delay(100, Cancel);

@@ -121,7 +121,10 @@ public sealed class OwnServersTests
     [Theory]
     [InlineData("product: rds-multi-az, runs-on: [east/a, west/a]", "has 1 in 'east'")]
     [InlineData("product: aurora, promote: {decision: 5m}", "may describe every failover")]
-    [InlineData("product: redis-cluster, replicas: 3, promote: {decision: 5m}", "may describe every failover")]
+    [InlineData(
+        "product: redis-cluster, replicas: 3, promote: {decision: 5m}",
+        "may describe every failover"
+    )]
     [InlineData("product: vitess, shards: 2, promote: {decision: 5m}", "may describe every failover")]
     [InlineData("kind: service, price: $1", "write 'node-hour: $1'")]
     [InlineData("kind: database, backup: 10m", "write 'replication: {lag: 10m}'")]
@@ -173,7 +176,10 @@ public sealed class OwnServersTests
 
     /// <summary>The servers are ordered at 60 s instead of 35 s, take 10 s, and need up to 25 s of checks.</summary>
     [SlowTheory]
-    [InlineData("{id: out, at: 10s, inject: region-outage, region: east}, {at: 5s, for: 55s, inject: control-plane-outage}", "60s < rto < 90s")]
+    [InlineData(
+        "{id: out, at: 10s, inject: region-outage, region: east}, {at: 5s, for: 55s, inject: control-plane-outage}",
+        "60s < rto < 90s"
+    )]
     [InlineData("{id: out, at: 10s, inject: region-isolated, region: east}", "30s < rto < 75s")]
     public void Cold_servers_follow_what_the_router_sees(string faults, string claim) =>
         AssertHolds(

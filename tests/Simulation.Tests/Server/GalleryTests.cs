@@ -118,30 +118,33 @@ public sealed class GalleryTests
     }
 
     [SlowFact]
-    public void Nine_in_ten_main_choices_load()
+    public void Every_choice_of_the_menu_loads()
     {
         ILaboratory laboratory = Laboratory.Create();
         Exception?[] refusals =
         [
             .. from example in Example.All
             let request = new RerunRequest(example.Runs[0].Written, []) { IsExample = true }
-            from control in SettingsJson.Offered(new WhatIfScenario(laboratory, request))
-            where control.IsMain
-            from value in control.Alternatives
+            from offer in SettingsJson.Offered(new WhatIfScenario(laboratory, request))
+            from value in offer.Choices
             select Record.Exception(() =>
-                new WhatIfScenario(laboratory, request with { Changes = [new(control.Path, value)] })
+                new WhatIfScenario(laboratory, request with { Changes = [new(offer.Control.Path, value)] })
             ),
         ];
 
-        string[] messages =
-        [
-            .. refusals.OfType<Exception>().Select(one => Assert.IsType<CommandFailure>(one).Message),
-        ];
-        Assert.True(
-            messages.Length * 10 < refusals.Length,
-            $"{messages.Length} of {refusals.Length}:\n{string.Join('\n', messages)}"
-        );
+        Assert.True(refusals.Length > 400, $"{refusals.Length}");
+        Assert.Empty(refusals.OfType<Exception>().Select(one => one.Message));
     }
+
+    [Fact]
+    public void Each_written_reason_belongs_to_a_recorded_run() => Assert.All(ExampleReasons.All, reason =>
+        {
+            Example example = Example.Find(reason.Key.Scenario)!;
+            Assert.Contains(example.Runs, run =>
+                $"{System.Text.Json.JsonElement.Parse(example.Explain(run)).GetProperty("reasons")[0]}"
+                == reason.Value
+            );
+        });
 
     [Fact]
     public async Task A_server_without_a_workbench_plays_every_example()

@@ -19,11 +19,12 @@ public sealed partial class StaticGalleryTests
     /// <summary>Replaces <c>play.js</c>, because a browser loads no module from the disk.</summary>
     private const string PlayScript = """
         {
-          const { create, mount, offerFaults, readPlayback, requestedTime } = SimlabPlayer;
+          const { create, followAddress, mount, offerFaults, readPlayback } = SimlabPlayer;
           const section = document.getElementById("play");
           const runs = [...section.querySelectorAll("data")].map(readPlayback);
-          const options = { time: requestedTime(), expectsHarm: true };
-          offerFaults(mount(section.appendChild(create("div", "")), runs, options));
+          const player = mount(section.appendChild(create("div", "")), runs, { expectsHarm: true });
+          offerFaults(player);
+          followAddress(player);
         }
 
         """;

@@ -31,9 +31,7 @@ public sealed class WorkbenchTests
         (ServedFolder folder, FakeWorkbench bench) = await ServeAsync();
         await using ServedFolder served = folder;
 
-        foreach (
-            string path in new[] { "new/check", "new/topology", "new/what-if", "new/run", "new/run/1/stop" }
-        )
+        foreach (string path in new[] { "new/check", "new/topology", "new/what-if", "new/run" })
         {
             using HttpRequestMessage request = Post(path, Scenario);
             if (site.Length > 0)
@@ -145,6 +143,9 @@ public sealed class WorkbenchTests
     [Theory]
     [InlineData("new/run")]
     [InlineData("new/what-if")]
+    [InlineData("new/table")]
+    [InlineData("new/search")]
+    [InlineData("new/sweeps/1a2b/0")]
     public async Task Running_scenarios_is_disabled_on_a_non_loopback_address(string path)
     {
         (ServedFolder folder, FakeWorkbench bench) = await ServeAsync(IPAddress.Any);
@@ -165,28 +166,45 @@ public sealed class WorkbenchTests
     }
 
     [Fact]
-    public async Task At_most_two_runs_are_active_and_stopping_one_frees_a_slot()
+    public async Task A_third_run_waits_for_the_others_and_a_repeated_request_starts_none()
     {
-        (ServedFolder folder, _) = await ServeAsync();
+        (ServedFolder folder, FakeWorkbench bench) = await ServeAsync();
         await using ServedFolder served = folder;
 
-        HttpStatusCode[] first = [await StartAsync(), await StartAsync(), await StartAsync()];
-        using HttpRequestMessage stop = Post("new/run/1/stop", "{}");
+        JsonElement[] runs =
+        [
+            await StartAsync("a"),
+            await StartAsync("a"),
+            await StartAsync("b"),
+            await StartAsync("c"),
+        ];
+        string first = $"{runs[0].GetProperty("id")}";
+        using HttpRequestMessage stop = Post($"new/run/{first}/stop", "{}");
         await folder.Client.SendAsync(stop, Cancel);
-        string status = await folder.TextAsync("new/run/1");
-        while (status.Contains("\"exit\": null", StringComparison.Ordinal))
+        while (bench.Started < 3)
         {
-            status = await folder.TextAsync("new/run/1");
+            await folder.TextAsync("status");
         }
 
-        Assert.Equal([HttpStatusCode.OK, HttpStatusCode.OK, HttpStatusCode.TooManyRequests], first);
-        Assert.Contains("\"exit\": 130", status, StringComparison.Ordinal);
-        Assert.Equal(HttpStatusCode.OK, await StartAsync());
+        Assert.Equal(first, $"{runs[1].GetProperty("id")}");
+        Assert.Equal("waits for the run of a and the run of b", $"{runs[3].GetProperty("words")}");
+        Assert.Equal(
+            ["130", "", ""],
+            JsonElement
+                .Parse(await folder.TextAsync("status"))
+                .GetProperty("work")
+                .EnumerateArray()
+                .Select(work => $"{work.GetProperty("exit")}")
+        );
 
-        async Task<HttpStatusCode> StartAsync()
+        async Task<JsonElement> StartAsync(string name)
         {
-            using HttpRequestMessage request = Post("new/run", Scenario);
-            return (await folder.Client.SendAsync(request, Cancel)).StatusCode;
+            using HttpRequestMessage request = Post(
+                "new/run",
+                JsonSerializer.Serialize(new { text = name, name })
+            );
+            using HttpResponseMessage response = await folder.Client.SendAsync(request, Cancel);
+            return JsonElement.Parse(await response.Content.ReadAsStringAsync(Cancel));
         }
     }
 
@@ -218,6 +236,10 @@ public sealed class WorkbenchTests
     {
         public string Schema => "{}";
 
+        public IReadOnlyList<string> KeysByUse => [];
+
+        public string Folder => "";
+
         private int _started;
 
         public int Started => _started;
@@ -240,6 +262,19 @@ public sealed class WorkbenchTests
             Action<int> onProgress,
             CancellationToken cancel
         ) => Task.FromResult(new Rerun(null, "", ["not repeated"]));
+
+        public Task<FinishedRun> TabulateAsync(
+            string text,
+            Action<RunProgress> told,
+            CancellationToken cancel
+        ) => RunAsync(text, told, cancel);
+
+        public Task<FinishedRun> RunTrialAsync(
+            string brief,
+            int trial,
+            Action<RunProgress> told,
+            CancellationToken cancel
+        ) => RunAsync(brief, told, cancel);
 
         public async Task<FinishedRun> RunAsync(
             string text,

@@ -259,8 +259,10 @@ public sealed class TierSizingTests
         string file =
             SurviveResult
                 .Read("systems", "own-servers")
-                .MustReplace("synchronous_mode: true,", "synchronous_mode: true, primary-backup: {primary: p3},")
-            + "faults: [{id: stop, at: 20s, for: 5s, inject: crash, nodes: [w2]}]\n";
+                .MustReplace(
+                    "synchronous_mode: true,",
+                    "synchronous_mode: true, primary-backup: {primary: p3},"
+                ) + "faults: [{id: stop, at: 20s, for: 5s, inject: crash, nodes: [w2]}]\n";
 
         string[] screen = InProcessCli.Run(file, "vary", "-", "--survive", "zone").Output.Split('\n');
 

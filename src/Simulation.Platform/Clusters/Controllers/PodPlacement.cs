@@ -11,10 +11,7 @@ namespace Simulation.Platform.Clusters.Controllers;
 internal sealed record SchedulingRule(PlacementOptions Spread, IReadOnlyList<string> Places)
 {
     public bool Allows(string node, Place place) =>
-        Places.Count == 0
-        || Places.Any(name =>
-            name == node || place.IsIn(name)
-        );
+        Places.Count == 0 || Places.Any(name => name == node || place.IsIn(name));
 }
 
 /// <summary>

@@ -17,11 +17,11 @@ internal static class MomentLink
             return null;
         }
 
-        double at = Math.Ceiling(Math.Min(known.Nanoseconds, run.Duration.Nanoseconds) / 1e6);
+        decimal at = Math.Min(known.Nanoseconds, run.Duration.Nanoseconds) / 1e6m;
         return new Figure(html =>
             html.Raw(" <a class=\"moment\" href=\"")
                 .Text(string.Create(CultureInfo.InvariantCulture, $"#t={at}&run={run.Id}"))
-                .Raw(string.Create(CultureInfo.InvariantCulture, $"\">Watch at {at / 1e3:0.0} s</a>\n"))
+                .Raw(string.Create(CultureInfo.InvariantCulture, $"\">Watch at {at / 1_000:0.0} s</a>\n"))
         );
     }
 }

@@ -12,6 +12,7 @@ import { StageView } from "./stage-view.js";
 /** @import { SharedLane } from "./shared-lanes.js" */
 /** @import { PickHandler } from "./stage-view.js" */
 /** @import { Remark } from "./types.js" */
+/** @import { Moment } from "./view-links.js" */
 
 /** @typedef {{ element: HTMLElement, update: (time: number) => void }} View */
 
@@ -21,7 +22,7 @@ import { StageView } from "./stage-view.js";
  * @property {SharedLane[]} lanes
  * @property {number} stageWidth
  * @property {number} laneWidth
- * @property {(time: number) => void} seek
+ * @property {(moment: Moment) => void} open
  * @property {boolean} expectsHarm Whether the expectations describe harm, so that a pass is no success.
  * @property {boolean} hasTable Whether the page has a table of the totals, which the cards then leave out.
  */
@@ -60,7 +61,7 @@ function badgesView(model, { models }) {
  * @param {Deck} deck
  * @returns {View}
  */
-function lanesView(model, { models, lanes, laneWidth, seek }) {
+function lanesView(model, { models, lanes, laneWidth, open }) {
   const index = models.indexOf(model);
   const duration = largest(models.map(one => one.run.duration));
   const element = create("div", "player-lanes");
@@ -80,7 +81,7 @@ function lanesView(model, { models, lanes, laneWidth, seek }) {
   const scrub = event => {
     const box = element.getBoundingClientRect();
     if (event.type === "click" || event.buttons === 1)
-      seek((duration * (event.clientX - box.left)) / box.width);
+      open({ time: Math.round((duration * (event.clientX - box.left)) / box.width), run: model.run.id });
   };
   element.addEventListener("click", scrub);
   element.addEventListener("mousemove", scrub);
@@ -98,7 +99,7 @@ function lanesView(model, { models, lanes, laneWidth, seek }) {
  * @param {Deck} deck
  * @returns {View}
  */
-function storyView({ run }, { seek }) {
+function storyView({ run }, { open }) {
   const items = run.story.map(([time, tone, text, similar]) => {
     const sentence = create(
       "span",
@@ -110,7 +111,7 @@ function storyView({ run }, { seek }) {
     return create(
       "li",
       `is-${tone}`,
-      createButton("", () => seek(time), create("time", "", formatTime(time)), sentence),
+      createButton("", () => open({ time, run: run.id }), create("time", "", formatTime(time)), sentence),
     );
   });
   const element = create("ol", "player-story", ...items);
@@ -163,12 +164,12 @@ function createTotals({ run }, { models }) {
  * @param {Deck} deck
  * @returns {HTMLElement}
  */
-function createReasons({ run }, { seek }) {
+function createReasons({ run }, { open }) {
   const [finding, ...findings] = run.findings.map(({ verdict, text, time }) => {
     const parts = [create("b", verdict === "Failed" ? "bad" : "doubtful", verdict), `: ${text}`];
     return time === null
       ? create("div", "player-finding", ...parts)
-      : createButton("player-finding", () => seek(time), ...parts);
+      : createButton("player-finding", () => open({ time, run: run.id }), ...parts);
   });
   const [main, ...details] = run.reasons ?? [run.why];
   const rest = [...(details.length > 0 ? [create("p", "", details.join(" "))] : []), ...findings];

@@ -1,11 +1,11 @@
 // Defines the global object SimlabPlayer, through which pages use the player.
 
-import { create, createButton, readPlayback } from "./dom.js";
+import { create, createButton, readPlayback, setText } from "./dom.js";
 import { formatQuantity, formatTime } from "./format.js";
 import { sum } from "./lists.js";
 import { Player } from "./player.js";
 import { still } from "./stage.js";
-import { requestedTime, shareTime } from "./view-links.js";
+import { followAddress, hashOf, requestedMoment, shareMoment } from "./view-links.js";
 import { offerFaults } from "./what-if-menu.js";
 
 /** @import { PlayerOptions } from "./player.js" */
@@ -27,9 +27,12 @@ export const SimlabPlayer = {
   create,
   createButton,
   readPlayback,
+  setText,
   offerFaults,
-  requestedTime,
-  shareTime,
+  followAddress,
+  hashOf,
+  requestedMoment,
+  shareMoment,
 };
 
 customElements.define("simlab-stage", StageElement);

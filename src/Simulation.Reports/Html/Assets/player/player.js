@@ -14,12 +14,12 @@ import { Transport } from "./transport.js";
 /** @import { View } from "./card.js" */
 /** @import { Entry } from "./chooser.js" */
 /** @import { Playback, Target } from "./types.js" */
+/** @import { Moment } from "./view-links.js" */
 
 /** @typedef {{ target: Target, playback: Playback, time: number, element: SVGElement }} Pick */
 
 /**
  * @typedef {object} PlayerOptions
- * @property {number} [time] By default, the middle of the failed requests.
  * @property {boolean} [expectsHarm] Whether the expectations describe harm, so that no card says "Passed".
  * @property {boolean} [hasTable] Whether the page has a table of the totals, which the cards then leave out.
  */
@@ -41,6 +41,8 @@ export class Player {
   #width = 0;
   #legend = createLegend();
   #page;
+  /** @type {Moment} The moment that was opened last, which is more exact than the cursor. */
+  #opened = {};
   /** @type {View[]} */
   #cards = [];
   /** @type {((time: number) => void)[]} */
@@ -55,7 +57,7 @@ export class Player {
    * @param {unknown[]} cards See `show`.
    * @param {PlayerOptions} options
    */
-  constructor(element, cards, { time, expectsHarm = false, hasTable = false } = {}) {
+  constructor(element, cards, { expectsHarm = false, hasTable = false } = {}) {
     this.#page = { expectsHarm, hasTable };
     element.classList.add("player");
     element.tabIndex = -1;
@@ -69,7 +71,7 @@ export class Player {
     );
     element.onkeydown = event => this.#transport.handleKey(event);
     this.show(cards);
-    if (this.shown.length > 0) this.seek(time ?? openingTime(this.shown));
+    if (this.shown.length > 0) this.seek(openingTime(this.shown));
     new ResizeObserver(() =>
       requestAnimationFrame(() => this.#grid.clientWidth !== this.#width && this.#draw()),
     ).observe(this.#grid);
@@ -78,6 +80,16 @@ export class Player {
   /** @returns {number} The cursor's time in milliseconds. */
   get time() {
     return this.#transport.time;
+  }
+
+  /** @returns {Moment} The cursor's time in the run that was opened last, or else in one that is shown. */
+  get moment() {
+    const runs = this.shown;
+    const { time, run, about } = this.#opened;
+    const isShown = runs.some(one => one.id === run);
+    if (time !== undefined && Math.ceil(time) === this.time && isShown) return this.#opened;
+    const failed = runs.find(one => one.findings.some(finding => finding.verdict === "Failed"));
+    return { time: this.time, run: isShown ? run : (failed ?? runs[0])?.id, about };
   }
 
   /** @returns {Playback[]} The runs on the visible cards. */
@@ -108,6 +120,15 @@ export class Player {
   /** @param {string} id The id of a run that must get a card. */
   reveal(id) {
     this.#chooser.reveal(id);
+  }
+
+  /** @param {Moment} moment The run and the time to show. A part that is missing stays. */
+  open(moment) {
+    if (moment.time === undefined && moment.run === undefined) return;
+    this.pause();
+    this.reveal(moment.run ?? "");
+    this.#opened = { ...moment, run: moment.run ?? this.moment.run };
+    this.seek(Math.ceil(moment.time ?? this.time));
   }
 
   /** @param {number} time */
@@ -180,7 +201,7 @@ export class Player {
       lanes: lanes.filter(lane => lane.isMain || this.#showsAllLanes),
       stageWidth: isWide ? 0.54 * width : width,
       laneWidth: isWide ? 0.38 * width : width,
-      seek: this.seek.bind(this),
+      open: this.open.bind(this),
       ...this.#page,
     };
     this.#cards = entries.map(({ model, heading, isBranch }) =>

@@ -11,15 +11,13 @@ function start(element) {
     { hasTable: true },
   );
   SimlabPlayer.offerFaults(player);
-  SimlabPlayer.shareTime(() => player.time);
+  SimlabPlayer.followAddress(player);
 
-  /** @param {string} hash A moment such as `#t=25000&run=7f3c91`, in which the run is optional. */
+  /** @param {string} hash */
   const open = hash => {
-    const moment = new URLSearchParams(hash.slice(1));
-    if (!moment.has("t")) return;
-    player.pause();
-    player.reveal(moment.get("run") ?? "");
-    player.seek(Number(moment.get("t")));
+    const moment = SimlabPlayer.requestedMoment(hash);
+    if (moment.time === undefined) return;
+    player.open(moment);
     element.scrollIntoView();
     element.focus({ preventScroll: true });
   };

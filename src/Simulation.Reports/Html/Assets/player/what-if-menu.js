@@ -218,7 +218,9 @@ function explainYaml(fault) {
  * @param {HTMLElement[]} content
  */
 function show(menu, anchor, content) {
-  menu.replaceChildren(...content);
+  const close = createButton("what-if-close", () => menu.hidePopover(), "×");
+  close.ariaLabel = "Close the menu";
+  menu.replaceChildren(close, ...content);
   menu.togglePopover(true);
   const { clientWidth } = document.documentElement;
   const fitsRight = anchor.right + menu.offsetWidth + 2 * MARGIN <= clientWidth;
