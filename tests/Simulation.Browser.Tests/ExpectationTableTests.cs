@@ -123,7 +123,7 @@ public sealed class ExpectationTableTests(Browser browser) : IClassFixture<Brows
     }
 
     [SlowFact]
-    public async Task An_example_that_shows_its_expected_harm_has_not_passed()
+    public async Task An_example_has_no_verdict_before_or_after_a_fault()
     {
         await using ServingProcess lab = new();
         await lab.ServeAsync();
@@ -132,7 +132,7 @@ public sealed class ExpectationTableTests(Browser browser) : IClassFixture<Brows
 
         await WhatIfTests.AddFaultAsync(page, "n3", "crashes");
 
-        await Expect(page.Locator(".player-verdict")).ToHaveTextAsync(["", "Failed"]);
+        await Expect(page.Locator(".player-verdict")).ToHaveTextAsync(["", ""]);
         await Expect(WhatIfTests.Button(page, "Find settings that pass")).ToHaveCountAsync(0);
     }
 }

@@ -76,11 +76,8 @@ public sealed class PlayerTests(Browser browser) : IClassFixture<Browser>
             page.GetByRole(AriaRole.Slider)
         );
         await link.ClickAsync();
-        Assert.StartsWith(
-            $"#t={await slider.InputValueAsync()}&",
-            await link.GetAttributeAsync("href"),
-            StringComparison.Ordinal
-        );
+        double time = await link.EvaluateAsync<double>("link => Number(/t=([\\d.]+)/.exec(link.hash)[1])");
+        await Expect(slider).ToHaveValueAsync($"{Math.Ceiling(time)}");
 
         await page.Locator("nav a[href='#timeline']").ClickAsync();
         await page.Locator(".chart").First.PressAsync("Home");

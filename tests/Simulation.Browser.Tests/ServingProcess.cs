@@ -33,7 +33,9 @@ internal sealed class ServingProcess : IAsyncDisposable
     {
         _server = Start(["serve", "--port", Address == "" ? "0" : $"{new Uri(Address).Port}", .. arguments]);
         string line = (await _server.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken))!;
-        Address = line.Split(' ').Single(word => word.StartsWith("http", StringComparison.Ordinal));
+
+        // The same account needs no token.
+        Address = line.Split(' ', '?').Single(word => word.StartsWith("http", StringComparison.Ordinal));
     }
 
     /// <inheritdoc/>

@@ -185,11 +185,12 @@ internal sealed class BenchModelsCommand : Command
         LevelResult MeasureOne(int index, RunWishes options)
         {
             LevelRunner RunnerOf(int offset) =>
-                new(_laboratory, setups[index].Level, (seeds.First ?? 1) + (ulong)offset, options);
+                new(_laboratory, setups[index].Level, (seeds.First ?? 1) + (ulong)offset, options with { Progress = null });
             return LevelResult.Measure(
                 setups[index],
                 [.. Enumerable.Range(0, seeds.Count).Select(RunnerOf)],
-                isFull
+                isFull,
+                options.Progress
             );
         }
 

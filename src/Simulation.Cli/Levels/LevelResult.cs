@@ -14,7 +14,13 @@ internal sealed record LevelResult(
     /// <param name="usual">The usual setup.</param>
     /// <param name="runners">One runner per seed.</param>
     /// <param name="hasVariants">Whether to also vary the reads, the replicas and the shards.</param>
-    public static LevelResult Measure(LevelSetup usual, IReadOnlyList<LevelRunner> runners, bool hasVariants)
+    /// <param name="onProgress">Receives the fraction of the searches that are done.</param>
+    public static LevelResult Measure(
+        LevelSetup usual,
+        IReadOnlyList<LevelRunner> runners,
+        bool hasVariants,
+        Action<double>? onProgress
+    )
     {
         LevelCost[] costs = usual.Level.IsIsolation
             ? []
@@ -23,8 +29,11 @@ internal sealed record LevelResult(
         IEnumerable<LevelSetup> variants = hasVariants
             ? VariantsOf(usual).Concat(ShardScaling.VariantsOf(usual))
             : [];
-        LevelSetup[] first = [usual, usual with { HasReplicaDown = true }];
-        foreach (LevelSetup setup in first.Concat(variants))
+        LevelSetup[] setups = [usual, usual with { HasReplicaDown = true }, .. variants];
+
+        // The work of a search grows with its shards.
+        double total = runners.Count * setups.Sum(setup => setup.Shards);
+        foreach (LevelSetup setup in setups)
         {
             // The search goes both ways from the estimate, so a wrong formula only costs time.
             int? estimate = setup.IsUsual
@@ -36,6 +45,7 @@ internal sealed record LevelResult(
                     new ThroughputSearch(setup, runner).Measure(estimate, addsFaults: estimate is null)
                 );
                 estimate = capacities[^1].Rate;
+                onProgress?.Invoke(capacities.Sum(one => one.Setup.Shards) / total);
             }
         }
 

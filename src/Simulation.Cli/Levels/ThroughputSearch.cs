@@ -50,7 +50,7 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
     public LevelCapacity Measure(int? estimate, bool addsFaults)
     {
         // The search waits for the first elections itself.
-        ScenarioDocument written = CreateScenario(estimate ?? FirstRate, seconds: 1).With("warmup", "1s");
+        ScenarioDocument written = CreateScenario(estimate is > 0 and int rate ? rate : FirstRate, seconds: 1).With("warmup", "1s");
         CapacityFault? loss = written.Find("faults") is YamlList faults
             ? new("down", () => [.. faults.Items.Cast<YamlMap>()], SimDuration.Zero)
             : null;
@@ -61,10 +61,10 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
         Complete(estimate is null ? search.StartCurve() : null);
 
         DesignCapacity found = search.Result(stopReason: null);
-        ThroughputPoint At(LoadPoint point, double rate) =>
+        ThroughputPoint At(LoadPoint point, double asked) =>
             _runs[point.Outcome].Point with
             {
-                Asked = (int)Math.Round(rate),
+                Asked = (int)Math.Round(asked),
             };
         ThroughputPoint? best = found.Sustained is { } low ? At(low, LoadBracket.CarriedRateOf(low)) : null;
         LoadPoint high = found.Points.FirstOrDefault(point => !point.IsSustained)

@@ -135,8 +135,8 @@ import { onResults } from "./status.js";
     parts.opening.scrollIntoView({ block: "nearest" });
     const onProgress = (percent, words) => (note.textContent = `Seed ${seed.textContent}: ${percent} %, ${words} `);
     try {
-      const work = await startWork(`/new/sweeps/${encodeURIComponent(id)}/${seed.dataset.trial}`, {});
-      const { play: address, said } = await finishWork(work.id, { signal: job.signal, onProgress });
+      const work = await startWork(`/new/sweeps/${encodeURIComponent(id)}/${seed.dataset.trial}`, {}, job);
+      const { play: address, said } = await finishWork(work, { signal: job.signal, onProgress });
       if (parts.job !== job) return;
       parts.opening.replaceChildren(address ? "" : element("span", "bad", said));
       if (address) location.href = address;

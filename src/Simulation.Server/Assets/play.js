@@ -179,11 +179,15 @@ function offerSearch(card, playback) {
   const start = () =>
     startJob(SEARCHING, async job => {
       const context = { key: design.key, steps };
-      const { id } = await startWork("/new/search", {
-        ...questionOf(design, steps),
-        action: "vary",
-        context,
-      });
+      const id = await startWork(
+        "/new/search",
+        {
+          ...questionOf(design, steps),
+          action: "vary",
+          context,
+        },
+        job,
+      );
       rememberSearch(id);
       await showSearch(id, job);
     });
@@ -205,7 +209,7 @@ function rememberSearch(id) {
  */
 async function showSearch(id, job) {
   const { search, said, context } = await finishWork(id, job);
-  if (!search) rememberSearch(null);
+  if (!search && location.search.includes(id)) rememberSearch(null);
   job.signal.throwIfAborted();
   if (!search) throw new Error(said);
   /** @type {{ key: string, steps: Step[] }} */
@@ -286,7 +290,7 @@ function edit(scenario) {
  */
 function save(scenario, view) {
   startJob("Running the scenario and writing its report…", async job => {
-    const { id } = await startWork("/new/run", { text: await scenario, name: designs[0].playback.scenario });
+    const id = await startWork("/new/run", { text: await scenario, name: designs[0].playback.scenario }, job);
     const work = await finishWork(id, job);
     job.signal.throwIfAborted();
     if (!work[view]) throw new Error(work.said);

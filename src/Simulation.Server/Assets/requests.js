@@ -119,13 +119,36 @@ async function sendWhatIf(body, { signal, onProgress }) {
 /** @type {Set<string>} The ids of the work whose progress this page shows itself. */
 export const followed = new Set();
 
+/** Starts and stops take turns, because the server joins a request to the same work until that is stopped. */
+let turn = Promise.resolve();
+
 /**
- * Adds work to the server's list.
+ * @template T
+ * @param {() => Promise<T>} request
+ */
+function inTurn(request) {
+  const reply = turn.then(request);
+  turn = reply.then(
+    () => {},
+    () => {},
+  );
+  return reply;
+}
+
+/**
+ * Adds work to the server's list, and returns its id.
  * @param {string} path
  * @param {object} body
- * @returns {Promise<WorkDetails>}
+ * @param {Job} job
+ * @returns {Promise<string>}
  */
-export const startWork = async (path, body) => (await send(path, body)).json();
+export const startWork = (path, body, { signal }) =>
+  inTurn(async () => {
+    const { id } = await (await send(path, body)).json();
+    followed.add(id);
+    if (signal.aborted) await stopWork(id);
+    return id;
+  });
 
 /** @param {string} id */
 export const stopWork = id => send(`/new/run/${id}/stop`, {});
@@ -138,10 +161,13 @@ export const stopWork = id => send(`/new/run/${id}/stop`, {});
  */
 export async function finishWork(id, { signal, onProgress }) {
   followed.add(id);
+
+  // If the server cannot be told, the bar of every page still offers to stop the work.
+  signal.addEventListener("abort", () => inTurn(() => stopWork(id)).catch(() => followed.delete(id)));
   for (let percent = 0; ; await new Promise(resolve => setTimeout(resolve, POLL_MS))) {
     try {
       /** @type {WorkDetails} */
-      const work = await (await (signal.aborted ? stopWork(id) : send(`/new/run/${id}`))).json();
+      const work = await (await send(`/new/run/${id}`)).json();
       if (work.exit !== null) return work;
       percent = work.percent;
       onProgress(percent, work.words);

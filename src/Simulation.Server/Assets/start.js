@@ -141,7 +141,7 @@ const start = async (path, button) => {
   said.hidden = true;
   going.scrollIntoView({ block: "nearest" });
   try {
-    const { id } = await startWork(path, { text, name: scenario.label });
+    const id = await startWork(path, { text, name: scenario.label }, job);
     const one = await finishWork(id, { signal: job.signal, onProgress: showProgress });
     showResult(one);
     // Stay on the editor if the user has kept typing.

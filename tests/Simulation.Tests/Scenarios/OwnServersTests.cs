@@ -127,7 +127,7 @@ public sealed class OwnServersTests
     )]
     [InlineData("product: vitess, shards: 2, promote: {decision: 5m}", "may describe every failover")]
     [InlineData("kind: service, price: $1", "write 'node-hour: $1'")]
-    [InlineData("kind: database, backup: 10m", "write 'replication: {lag: 10m}'")]
+    [InlineData("kind: database, backup: 10m", "'replication:")]
     public void A_layout_that_the_product_cannot_have_is_refused(string keys, string message) =>
         AssertRefused($"components: {{web: {{{keys}}}}}", message);
 

@@ -42,7 +42,7 @@ public sealed class CompletionTests
 
         Assert.NotEmpty(offered);
         Assert.Empty(own.Except(offered));
-        Assert.Empty(offered.Where(key => IsUnknown($"{text}{key}: 1\n", key)));
+        Assert.Empty(offered.Where(key => IsUnknown($"{text}{key}: {{{{}}}}\n", key)));
     }
 
     [SlowFact]
