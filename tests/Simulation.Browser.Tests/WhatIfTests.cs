@@ -307,6 +307,7 @@ public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
         // The warm-up ends at 10 s.
         await AddFaultAsync(page, "region eu", "goes down", length: "10 s");
 
+        await Expect(Link(page, "Download")).ToBeVisibleAsync(new() { Timeout = 120_000 });
         IDownload download = await page.RunAndWaitForDownloadAsync(() => Link(page, "Download").ClickAsync());
         await download.SaveAsAsync(Path.Combine(lab.Folder, "what-if.yaml"));
         Assert.DoesNotContain(

@@ -101,6 +101,25 @@ public sealed class WorkTests(Browser browser) : IClassFixture<Browser>
     }
 
     [SlowFact]
+    public async Task A_draft_stays_with_its_file_while_the_server_is_away_and_ends_when_the_file_equals_it()
+    {
+        await using ServingProcess lab = new();
+        IPage page = await EditAsync(lab, Shop);
+        await lab.StopAsync();
+        await page.EvaluateAsync("dispatchEvent(new Event('focus'))");
+        await Expect(page.Locator(".work-bar")).ToContainTextAsync("not responding");
+
+        await StartTests.ReplaceAsync(TextOf(page), Shop + "# mine");
+
+        await Expect(page.Locator("#draft")).ToContainTextAsync("differs from the file");
+        await WriteAsync(lab, Shop + "# mine");
+        await lab.ServeAsync();
+        await page.ReloadAsync();
+        await Expect(TextOf(page)).ToContainTextAsync("# mine");
+        await Expect(page.Locator("#draft")).ToBeHiddenAsync();
+    }
+
+    [SlowFact]
     public async Task An_unknown_name_is_reported_and_a_new_scenario_is_blank()
     {
         await using ServingProcess lab = new();

@@ -68,7 +68,7 @@ internal static class ScenarioFiles
         [
             .. from path in paths
             let lines = (reader.Read(path) ?? "").Split('\n')
-            where lines.Any(line => line.StartsWith("scenario:", StringComparison.Ordinal))
+            where lines.Any(line => line.Split(':')[0] is "scenario" or "duration" or "designs")
             select new CatalogueEntry("scenarios", path, ParseTitle(lines)),
         ];
 

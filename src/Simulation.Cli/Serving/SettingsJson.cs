@@ -10,8 +10,8 @@ internal static class SettingsJson
 {
     /// <summary>Returns the settings as a JSON array.</summary>
     /// <param name="exercise">The rules that limit the menu, or null if the scenario is no exercise.</param>
-    public static string Write(WhatIfScenario scenario, ExerciseWhatIf? exercise = null) =>
-        ArrayOf(Offered(scenario, exercise), one => ToJson(one.Control, one.Choices)).ToJsonString();
+    public static string Write(WhatIfScenario scenario, ExerciseWhatIf? exercise, Func<bool> isCancelled) =>
+        ArrayOf(Offered(scenario, exercise).TakeWhile(_ => !isCancelled()), one => ToJson(one.Control, one.Choices)).ToJsonString();
 
     /// <summary>
     /// Returns the main controls and the others that the author wrote, each with the values that load. An unset mode

@@ -37,7 +37,7 @@ internal static class WhatIf
                 };
             }
 
-            Rerun description = Describe(scenario, request, exercise);
+            Rerun description = Describe(scenario, request, exercise, isCancelled);
             if (request.Action == RerunAction.Describe)
             {
                 return description;
@@ -69,7 +69,7 @@ internal static class WhatIf
         }
     }
 
-    private static Rerun Describe(WhatIfScenario scenario, RerunRequest request, ExerciseWhatIf? exercise)
+    private static Rerun Describe(WhatIfScenario scenario, RerunRequest request, ExerciseWhatIf? exercise, Func<bool> isCancelled)
     {
         (string written, string resolved) = scenario.Prune();
         return new(null, Redaction.WithReferences(resolved), [])
@@ -77,7 +77,7 @@ internal static class WhatIf
             Scenario = exercise?.WriteAnswer(scenario)
                 ?? Redaction.WithReferences(request.IsResolved ? StoredRun.ResolvedNote + written : written),
             Settings =
-                request.IsResolved || request.OmitsSettings ? null : SettingsJson.Write(scenario, exercise),
+                request.IsResolved || request.OmitsSettings ? null : SettingsJson.Write(scenario, exercise, isCancelled),
         };
     }
 

@@ -60,7 +60,8 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
 
     [Option(
         "The total arrival rate of an open-loop workload. Operations start regardless of whether earlier ones "
-            + "have finished. Set either this or 'think'.",
+            + "have finished. Set either this or 'think'. "
+            + "'stages: [{for: 30s, to: 400/s}]' changes it over time.",
         Min = "0/s"
     )]
     [MainFact]
@@ -122,10 +123,12 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
     )]
     public MixOptions? Mix { get; init; }
 
-    [Option("The consistency of the workload's reads, such as {from: nearest} or {level: majority}.")]
+    [Option("The consistency of the workload's reads, such as {from: nearest} or {level: majority}. "
+ + "'mix: {read: 80%, write: 20%}' sets their share.")]
     public ReadOptions Reads { get; init; } = new();
 
-    [Option("The consistency of the workload's writes, such as {ack: 1} or {ack: majority}.")]
+    [Option("The consistency of the workload's writes, such as {ack: 1} or {ack: majority}. "
+ + "'mix: {read: 80%, write: 20%}' sets their share.")]
     public WriteOptions Writes { get; init; } = new();
 
     [Option(

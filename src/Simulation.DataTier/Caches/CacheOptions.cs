@@ -85,7 +85,8 @@ internal sealed record CacheOptions : IValidatedOptions, IConditionalOptions, IC
         "The component that backs the cache. May be omitted if the scenario has exactly one database "
             + "or kv-store.",
         Names = NameKind.Component,
-        Evident = ComponentPart.Store
+        Evident = ComponentPart.Store,
+        SuggestedFor = "backend"
     )]
     public required string Of { get; init; }
 
@@ -110,7 +111,8 @@ internal sealed record CacheOptions : IValidatedOptions, IConditionalOptions, IC
             + "which write-around omits. With the others, the key's cache node calls the store, and discards a "
             + "load that a write overtook. A write drops the entry with read-through, and replaces it with "
             + "write-through. write-behind also acknowledges it before the store has it. refresh-ahead is "
-            + "read-through that reloads an entry shortly before it expires."
+            + "read-through that reloads an entry shortly before it expires.",
+        SuggestedFor = "strategy"
     )]
     [Decision(IsMain = true)]
     public CachePattern Pattern { get; init; }

@@ -72,9 +72,7 @@ internal sealed class LoadBracket(double writtenRate)
             from resource in point.Outcome.Resources
             let busy = BottleneckFinder.LimitingUtilization(resource)
             where resource is { Size: > 0, Jobs: > 0 } && busy >= BottleneckFinder.Saturated
-            // The centres of the first and last thirds are two thirds of the run apart.
-            let unserved = 1.5 * Math.Max(0, resource.Queue.Last - resource.Queue.First) / resource.Jobs
-            select point.Requests / point.Outcome.Length.TotalSeconds / (busy * (1 + unserved))
+            select point.Requests / point.Outcome.Length.TotalSeconds * resource.StartedJobs / resource.Jobs / busy
         )
             .Append(point.Rate)
             .Min();

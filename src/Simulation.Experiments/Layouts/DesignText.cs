@@ -1,3 +1,4 @@
+using Simulation.Language.Matrix;
 using Simulation.Language.Options;
 using Simulation.Language.Yaml;
 using Simulation.Scenarios.Loading;
@@ -34,6 +35,10 @@ internal static class DesignText
                 .Prepend($"{block.Key}:")
             select line,
         ];
+
+    /// <summary>Returns the design whose keys the lines change, or null if the file has no designs.</summary>
+    public static string? NameOf(ScenarioCell written) =>
+        written.Stages!.Parameters.FirstOrDefault(one => one.Name == Designs.Selector)?.Value.Text;
 
     private static YamlNode? Changes(YamlNode? before, YamlNode? after, int depth)
     {

@@ -47,6 +47,7 @@ internal sealed class LayoutDescriber(Survivor survivor, TrialPlan plan, LayoutR
             {
                 Tiers = tiers,
                 Design = DesignText.Of(Proposal.Written, _cell),
+                DesignName = DesignText.NameOf(Proposal.Written),
                 Losses = [.. Losses()],
                 Cost = tiers.All(one => one.Cost is not null)
                     ? _healthy.Cost! with

@@ -20,8 +20,9 @@ internal sealed class ServerEdits
     /// <summary>The settings and faults that name places, by their paths.</summary>
     private readonly (string Path, YamlNode Value)[] _references;
 
-    /// <summary>The server that replaces each node that a setting or a fault names.</summary>
-    private readonly Dictionary<string, string> _successors = new(StringComparer.Ordinal);
+    /// <summary>For each reference, the servers that replace its nodes. A node without one has a null.</summary>
+    private readonly Dictionary<(string Path, string Node), string?> _successors = [];
+
 
     private ServerEdits(ScenarioCell cell)
     {
@@ -43,13 +44,12 @@ internal sealed class ServerEdits
     public static List<Edit> Of(ScenarioCell cell, IReadOnlyList<TierSize> sizes)
     {
         ServerEdits draft = new(cell);
-        HashSet<string> unclaimed = [.. draft._references.SelectMany(one => NamesIn(one.Value))];
         HashSet<string> kept = [];
         foreach (TierSize size in sizes.OrderBy(one => one.Tier.NamedNodes is []))
         {
             if (draft.OwnerOf(size.Tier) is { } owner)
             {
-                draft.Resize(size, owner, unclaimed);
+                draft.Resize(size, owner);
             }
             else
             {
@@ -57,18 +57,23 @@ internal sealed class ServerEdits
             }
         }
 
-        draft.KeepOnly([.. kept, .. unclaimed]);
-        return
-        [
-            .. draft._edits,
-            .. from one in draft._references
-            where NamesIn(one.Value).Any(draft._successors.ContainsKey)
-            select Edit.At(
-                one.Path,
-                ResolvedYamlWriter.WriteFlow(MovedFaults.Rename(one.Value, draft._successors))
-            ),
-        ];
+        draft.KeepOnly([.. kept, .. draft.Unclaimed().Select(one => one.Node)]);
+        foreach ((string path, YamlNode value) in draft._references)
+        {
+            Dictionary<string, string> names = draft
+                ._successors.Where(one => one.Key.Path == path && one.Value is not null)
+                .ToDictionary(one => one.Key.Node, one => one.Value!, StringComparer.Ordinal);
+            draft.Set(path, ResolvedYamlWriter.WriteFlow(MovedFaults.Rename(value, names)), value);
+        }
+
+        return draft._edits;
     }
+
+    /// <summary>Returns the names in use that no tier has taken over yet.</summary>
+    private IEnumerable<(string Path, string Node)> Unclaimed() =>
+        _references
+            .SelectMany(one => NamesIn(one.Value), (one, node) => (one.Path, node))
+            .Except(_successors.Keys);
 
     private static IEnumerable<string> NamesIn(YamlNode value) =>
         value is YamlList list ? list.Items.SelectMany(NamesIn) : LayoutDraft.NamesIn(value);
@@ -82,8 +87,7 @@ internal sealed class ServerEdits
             .Components.Where(one => OwnServers.AreOffered(one.Kind))
             .MinBy(one => _written.Find(PathOf(one)) is null);
 
-    /// <param name="unclaimed">The names in use that no tier has taken over yet.</param>
-    private void Resize(TierSize size, PlannedComponent owner, HashSet<string> unclaimed)
+    private void Resize(TierSize size, PlannedComponent owner)
     {
         (string Region, string Site, int Count)[] counts =
         [
@@ -123,37 +127,43 @@ internal sealed class ServerEdits
             );
         }
 
-        FindSuccessors(size.Tier, servers, unclaimed);
+        FindSuccessors(size.Tier, servers);
     }
 
     /// <summary>A node keeps its position within its region if it can, so that a standby does not lead.</summary>
-    private void FindSuccessors(Tier tier, ILookup<string, string> servers, HashSet<string> unclaimed)
+    private void FindSuccessors(Tier tier, ILookup<string, string> servers)
     {
-        foreach (
-            IGrouping<string, NodeSite> region in _nodes
-                .Where(node =>
-                    tier.NamedNodes is [] || tier.NamedNodes.Contains(node.Name, StringComparer.Ordinal)
-                )
-                .GroupBy(node => node.Place.Region, StringComparer.Ordinal)
-        )
+        // A component's setting means a server of its own tier. A fault means that of the first tier on the node.
+        PlannedComponent[] others = [.. _cell.Components.Except(tier.Components)];
+        ILookup<string, string> paths = Unclaimed()
+            .Where(one =>
+                tier.NamedNodes is not []
+                || !others.Any(other => one.Path.StartsWith($"components.{other.Name}.", StringComparison.Ordinal))
+            )
+            .ToLookup(one => one.Node, one => one.Path, StringComparer.Ordinal);
+
+        // The node of a tier that has left the region is gone, and the loader says so.
+        IEnumerable<NodeSite> nodes = _nodes.Where(node =>
+            tier.NamedNodes is []
+                ? servers.Contains(node.Place.Region)
+                : tier.NamedNodes.Contains(node.Name, StringComparer.Ordinal)
+        );
+        foreach (var region in nodes.GroupBy(node => node.Place.Region, StringComparer.Ordinal))
         {
             List<string> free = [.. servers[region.Key]];
-            foreach ((int index, NodeSite node) in region.Index())
+            foreach ((int index, NodeSite node) in region.Index().Where(one => paths.Contains(one.Item.Name)))
             {
-                // The node of a tier that has left the region is gone, and the loader says so.
-                if (
-                    (free is not [] || tier.NamedNodes is not [])
-                    && unclaimed.Remove(node.Name)
-                    && free is not []
-                )
+                string? server =
+                    free.Find(one => one == servers[region.Key].ElementAtOrDefault(index)) ?? free.LastOrDefault();
+                if (server is null && tier.NamedNodes is [])
                 {
-                    string server = free.Find(one => one == servers[region.Key].ElementAtOrDefault(index))
-                        ?? free[^1];
-                    free.Remove(server);
-                    if (server != node.Name)
-                    {
-                        _successors[node.Name] = server;
-                    }
+                    break;
+                }
+
+                free.RemoveAll(one => one == server);
+                foreach (string path in paths[node.Name])
+                {
+                    _successors[(path, node.Name)] = server;
                 }
             }
         }
@@ -179,9 +189,9 @@ internal sealed class ServerEdits
         }
     }
 
-    private void Set(string path, string value)
+    private void Set(string path, string value, YamlNode? current = null)
     {
-        if (_written.Find(path) is not { } before || ResolvedYamlWriter.WriteFlow(before) != value)
+        if ((current ?? _written.Find(path)) is not { } before || ResolvedYamlWriter.WriteFlow(before) != value)
         {
             _edits.Add(Edit.At(path, value));
         }

@@ -33,7 +33,7 @@ internal sealed record PlaceFailure(string Level, string Name, string Mode)
         Level switch
         {
             "node" => Name == node.Name,
-            "zone" => Name == node.Place.Zone || Name == $"{node.Place.Region}/{node.Place.Zone}",
+            "zone" => node.Place.IsInZone(Name),
             "region" => Name == node.Place.Region,
             _ => Name == node.Place.Cloud,
         };

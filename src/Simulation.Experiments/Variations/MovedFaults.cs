@@ -95,7 +95,9 @@ internal sealed class MovedFaults(PlacedDesign written, PlacedDesign layout)
         bool IsHit(Place place) =>
             (level == "zone" ? place.IsInZone(hit) : NameAt(level, place) == hit)
             && (regions is [] || regions.Contains(place.Region));
-        string Describe(Place place) => regions is [] ? NameAt(level, place) : $"{place.Region}/{place.Zone}";
+        bool isQualified = level == "zone" && hit.Contains('/', StringComparison.Ordinal);
+        string NameOf(Place place) => isQualified ? $"{place.Region}/{place.Zone}" : NameAt(level, place);
+        string Describe(Place place) => regions is [] ? NameOf(place) : $"{place.Region}/{place.Zone}";
 
         IEnumerable<Place> others = layout
             .UsedNodes.Select(node => node.Place)
@@ -104,7 +106,7 @@ internal sealed class MovedFaults(PlacedDesign written, PlacedDesign layout)
         foreach (Place place in others)
         {
             // Clients that go down with their place would hide its outage.
-            string name = Quote(NameAt(level, place));
+            string name = Quote(NameOf(place));
             ScenarioDocument moved = scenario
                 .With($"faults.{fault.Id}.{key}", key == level ? name : $"[{name}]")
                 .With($"faults.{fault.Id}.clients", "spared");
@@ -169,6 +171,7 @@ internal sealed class MovedFaults(PlacedDesign written, PlacedDesign layout)
         [
             (layout.Nodes.Any(one => one.Name == old.Name) ? old.Name : "", now.Name),
             (old.Place.Zone, now.Place.Zone),
+            ($"{old.Place.Region}/{old.Place.Zone}", $"{now.Place.Region}/{now.Place.Zone}"),
             (old.Place.Region, now.Place.Region),
             (old.Place.Cloud, now.Place.Cloud),
         ];

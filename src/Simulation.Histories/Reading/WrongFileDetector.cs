@@ -28,7 +28,7 @@ internal static class WrongFileDetector
         {
             number++;
             ReadOnlySpan<char> text = line.Trim();
-            if (text.StartsWith("scenario:"))
+            if (text.StartsWith("scenario:") || line.StartsWith("duration:"))
             {
                 return new HistoryProblem(
                     number,

@@ -91,7 +91,7 @@ public abstract record NodeTarget : IValidatedOptions
     public TargetMode Mode { get; init; } = TargetMode.All;
 
     [Option(
-        "The number of nodes to select with mode: fixed.",
+        "The number of nodes to select. It implies mode: fixed.",
         Min = "1",
         Default = "1",
         SuggestedFor = "count"
@@ -178,21 +178,23 @@ public abstract record NodeTarget : IValidatedOptions
         return (!node.IsClient || (Selects && Clients == ClientFate.Struck))
             && (!node.IsImplicit || Roles.Count > 0 || (Selects && Mode == TargetMode.All))
             && (Shards.Count == 0 || node.Processes.Any(IsInSelectedShard))
-            && (
-                Host is null
-                || ComponentProcesses
-                    .Of(world, Host)
-                    .All.Any(process =>
-                        process.Node == node
-                        && (
-                            roles is []
-                            || Roles.Contains(FaultTrigger.Role)
-                            || roles.Any(role => world.Roles.Has(process, role))
-                        )
-                    )
-            )
+            && (Host is null || HasReplica(world, ComponentProcesses.Of(world, Host), node, roles))
             && IsInSelectedPlace(node);
     }
+
+    private bool HasReplica(World world, ComponentProcesses component, Node node, string[] roles) =>
+        component.All.Any(process =>
+            process.Node == node
+            && component.IsActive(process)
+            && (
+                roles is []
+                || Roles.Contains(FaultTrigger.Role)
+                || roles.Any(role => world.Roles.Has(process, role))
+            )
+        );
+
+    /// <summary>The component whose replicas or nodes the fault selects, or null for any.</summary>
+    internal string? SelectedComponent => (this as IReplicaTarget)?.Service ?? Host;
 
     /// <summary>Returns whether a node matches the keys that do not depend on the state of the run.</summary>
     internal bool IsInSelectedPlace(Node node) =>
@@ -204,7 +206,7 @@ public abstract record NodeTarget : IValidatedOptions
     /// <summary>Returns <see cref="Roles"/> in the terms of the processes that the other keys select.</summary>
     internal string[] RolesIn(World world)
     {
-        IEnumerable<ProcessRef> scope = ((this as IReplicaTarget)?.Service ?? Host) is { } service
+        IEnumerable<ProcessRef> scope = SelectedComponent is { } service
             ? ComponentProcesses.Of(world, service).All
             : world.Processes;
         scope = scope.Where(one =>

@@ -86,7 +86,8 @@ internal sealed record PartitionOptions : NodeTarget
         {
             yield return (
                 "groups",
-                "a partition requires exactly one of 'groups', a 'shape', or a selection of 'nodes' to isolate"
+                "a partition requires exactly one of 'groups', a 'shape', or a selection of 'nodes' to isolate: "
+                    + "write 'groups: [[eu], [us]]', or 'roles: leader'"
             );
         }
 

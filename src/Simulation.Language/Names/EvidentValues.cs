@@ -1,4 +1,5 @@
 using Simulation.Components;
+using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Language.Options;
 using Simulation.Language.Problems;
@@ -59,7 +60,8 @@ internal static class EvidentValues
             .ChangeEach("check", check =>
                 workloads is [var history] ? check.WithDefaults([new("history", history)]) : check
             )
-            .ChangeEach("faults", fault => WithComponentKey(fault, kinds, problems));
+            .ChangeEach("faults", fault => WithCount(WithComponentKey(fault, kinds, problems), kinds))
+            .ChangeEach("expect", WithDuringKey);
     }
 
     /// <summary>Returns the key of a fault for which <see cref="Target"/> is another word, or null.</summary>
@@ -115,6 +117,23 @@ internal static class EvidentValues
 
         return fault.Without(Target).With(target.Key with { Text = key }, target.Value);
     }
+
+    private static YamlMap WithCount(YamlMap fault, KindCatalog kinds) =>
+        fault["value"] is not null
+        && kinds.FindFault(fault.Options().Text("inject") ?? "")?.OptionsType.IsAssignableTo(typeof(NodeTarget)) == true
+            ? fault.WithDefaults([new("mode", "fixed")])
+            : fault;
+
+    /// <summary>Reads an expectation as a run prints it, such as <c>p99 &lt; 1s during cut</c>.</summary>
+    private static YamlMap WithDuringKey(YamlMap expectation) =>
+        expectation["during"] is null
+        && expectation["that"] is YamlScalar that
+        && that.Text.Split(" during ") is [var before, var after]
+        && after.Trim().Split(' ', 2) is [var period, .. var rest]
+            ? expectation
+                .Change("that", _ => that with { Text = string.Join(' ', [before, .. rest]) })
+                .WithDefault("during", that with { Text = period })
+            : expectation;
 
     private static YamlMap WithWorkloadNames(YamlMap root)
     {

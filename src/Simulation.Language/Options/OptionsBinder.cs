@@ -411,6 +411,7 @@ internal sealed class OptionsBinder
         string? suggestion = Nested(type)
             ?? Nested(_context.SharedOptions)
             ?? KeySuggestions.SuggestOtherKind(_context.Kinds, type, map, key.Text)
+            ?? (key.Text == "seeds" ? "remove it, and pass --seeds to the command" : null)
             ?? Suggestion.DidYouMean(key.Text, known)
             ?? (
                 known.Count is > 0 and <= KeysMax ? "valid keys: " + string.Join(", ", known)
@@ -431,7 +432,8 @@ internal sealed class OptionsBinder
         _context.Problems.Error(
             ProblemCode.WrongShape,
             node.Span,
-            $"'{option.Key}' needs {QuantityParsers.NameOf(type)}, not {node.Shape}"
+            $"'{option.Key}' needs {QuantityParsers.NameOf(type)}, not {node.Shape}",
+            node is YamlScalar { IsNull: true } ? null : $"'{option.Key}': {option.Attribute.Summary}"
         );
         return null;
     }

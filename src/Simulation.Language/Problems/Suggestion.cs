@@ -66,11 +66,16 @@ internal static class Suggestion
         return (text, null);
     }
 
+    /// <summary>Suggests the names that have the word, or else one of its parts, unless many do.</summary>
     private static string? SuggestContaining(string word, string[] names) =>
-        names.Where(name => name.Split('-').Contains(word, StringComparer.OrdinalIgnoreCase)).ToList()
-            is { Count: > 0 and <= ContainingNamesMax } found
-            ? $"{Prefix}'{string.Join("' or '", found)}'?"
-            : null;
+        (
+            from part in word.Split('_')
+            let found = Array.FindAll(names, name =>
+                name.Split('-', '_', '.').Any(own => own.TrimEnd('s').Equals(part.TrimEnd('s'), StringComparison.OrdinalIgnoreCase))
+            )
+            where found.Length is > 0 and <= ContainingNamesMax
+            select $"{Prefix}'{string.Join("' or '", found)}'?"
+        ).FirstOrDefault();
 
     /// <summary>Returns whether a problem is probably a typo of a valid name.</summary>
     public static bool IsNear(Problem problem) =>

@@ -26,10 +26,11 @@ internal static class RemoteStandbys
     public static YamlMap Add(YamlMap component, NamedProduct product, bool hasOperator, ProblemList problems)
     {
         int? size = product.Model.RegionalSize;
+        YamlMap whole = component.WithDefaults(product.KeysFor(component));
         if (
             (!hasOperator && size is null)
             || OwnLayout.Any(key => component.At(key) is not null)
-            || component.WithDefaults(product.KeysFor(component)).At($"{Protocol}.regions") is not null
+            || whole.At($"{Protocol}.regions") is not null
         )
         {
             return component;
@@ -44,7 +45,7 @@ internal static class RemoteStandbys
         NodeSite[] ordered = [.. nodes.OrderBy(node => primary is null || !node.IsIn(primary))];
         NodeSite[] local = Array.FindAll(ordered, node => node.Place.Region == ordered[0].Place.Region);
         NodeSite[] remote = [.. nodes.Except(local)];
-        if (remote is [] || !CanSeparate(component, product, hasOperator, (local, remote), problems))
+        if (remote is [] || !CanSeparate((component, whole), product, hasOperator, (local, remote), problems))
         {
             return component;
         }
@@ -57,6 +58,17 @@ internal static class RemoteStandbys
         if (!hasOperator && places is [])
         {
             return component.WithDefault("runs-on", ListOf([local[0].Place.Region]));
+        }
+
+        if (IsDivided(component))
+        {
+            problems.Error(
+                ProblemCode.DoesNotFit,
+                product.Entry.Value.Span,
+                $"{product.Model.Title} has no standby in another region with 'shards' or a count of replicas",
+                $"remove that key, or keep all its servers in '{local[0].Place.Region}'"
+            );
+            return component;
         }
 
         if (local.Length > size)
@@ -81,14 +93,14 @@ internal static class RemoteStandbys
 
     /// <summary>Returns whether the rule applies. Reports a store that would need it, but cannot have it.</summary>
     private static bool CanSeparate(
-        YamlMap component,
+        (YamlMap Written, YamlMap WithDefaults) keys,
         NamedProduct product,
         bool hasOperator,
         (NodeSite[] Local, NodeSite[] Remote) nodes,
         ProblemList problems
     )
     {
-        (NodeSite[] local, NodeSite[] remote) = nodes;
+        ((YamlMap component, YamlMap whole), (NodeSite[] local, NodeSite[] remote)) = (keys, nodes);
         if (product.Model.RegionalSize is { } size && local.Length < size)
         {
             problems.Error(
@@ -101,8 +113,7 @@ internal static class RemoteStandbys
             return false;
         }
 
-        YamlMap whole = component.WithDefaults(product.KeysFor(component));
-        bool isDivided = (component["shards"] ?? component.At("replication.factor")) is not null;
+        bool isDivided = IsDivided(component);
         bool isFixed =
             whole.At($"{Protocol}.shared-storage") is not null
             || whole.Options().Text($"{Protocol}.arbiter.location") == "primaries";
@@ -122,8 +133,13 @@ internal static class RemoteStandbys
             );
         }
 
-        return local.Length > 1 && !isFixed && !isDivided;
+        return local.Length > 1 && !isFixed && (!isDivided || !hasOperator);
     }
+
+    /// <summary>Returns whether a replica group may use only some of the component's servers.</summary>
+    private static bool IsDivided(YamlMap component) =>
+        component["shards"] is not (null or YamlScalar { Text: "1" })
+        || component.At("replication.factor") is not null;
 
     private static YamlMap WithRemoteOperator(YamlMap section)
     {

@@ -33,12 +33,15 @@ internal static class CapacityText
         resource.Component is null ? $"{resource.Location} {resource.Kind}" : GroupOf(resource);
 
     /// <summary>Returns the capacity as a short phrase, such as <c>at most 35/s</c>.</summary>
-    public static string Answer(DesignCapacity design) =>
-        design.Verdict switch
+    public static string Answer(DesignCapacity design) => Answer(design.Verdict, design.Sustained?.Rate ?? 0);
+
+    /// <inheritdoc cref="Answer(DesignCapacity)"/>
+    public static string Answer(CapacityVerdict verdict, double rate) =>
+        verdict switch
         {
-            CapacityVerdict.Found => Rate(design.Sustained!.Rate),
-            CapacityVerdict.AtMost => "at most " + Rate(design.Sustained!.Rate),
-            CapacityVerdict.AtLeast => "at least " + Rate(design.Sustained!.Rate),
+            CapacityVerdict.Found => Rate(rate),
+            CapacityVerdict.AtMost => "at most " + Rate(rate),
+            CapacityVerdict.AtLeast => "at least " + Rate(rate),
             CapacityVerdict.None => "no load",
             _ => "unknown",
         };

@@ -117,6 +117,9 @@ internal sealed record Listing(IReadOnlyList<string> Lines) : Block
 {
     /// <summary>Returns the lines for a terminal, given the available width or null for no limit.</summary>
     public Func<int?, IReadOnlyList<string>> Fit { get; init; } = _ => Lines;
+
+    /// <summary>Whether a terminal shows the lines without a margin, so that they can be pasted into a file.</summary>
+    public bool IsFlush { get; init; }
 }
 
 /// <summary>A chart or an interactive view, which only the HTML page shows. It may write nothing.</summary>

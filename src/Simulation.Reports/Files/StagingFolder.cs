@@ -44,6 +44,9 @@ internal sealed class StagingFolder
 
     public string Path { get; }
 
+    /// <summary>Skips links, which may lead out of the results folder, and folders that cannot be read.</summary>
+    private static EnumerationOptions OwnEntries => new() { AttributesToSkip = FileAttributes.ReparsePoint };
+
     /// <summary>Deletes the folder and releases the lock. It is safe to call repeatedly.</summary>
     public void Discard()
     {
@@ -53,7 +56,7 @@ internal sealed class StagingFolder
 
     /// <summary>Deletes the staging folders that killed processes have left in a results folder.</summary>
     public static void DeleteAbandonedBelow(string root) =>
-        Array.ForEach(Directory.Exists(root) ? Directory.GetDirectories(root) : [], DeleteUnlocked);
+        Array.ForEach(Directory.Exists(root) ? Directory.GetDirectories(root, "*", OwnEntries) : [], DeleteUnlocked);
 
     /// <summary>Deletes a folder recursively, if it exists.</summary>
     public static void Delete(string folder)
@@ -80,7 +83,7 @@ internal sealed class StagingFolder
 
     private static void DeleteUnlocked(string parent)
     {
-        foreach (string file in Directory.GetFiles(parent, Prefix + "*" + LockSuffix))
+        foreach (string file in Directory.GetFiles(parent, Prefix + "*" + LockSuffix, OwnEntries))
         {
             using FileStream? abandonedLock = TryLock(file);
             using FileStream? second = abandonedLock is null ? null : TryLock(file);

@@ -104,7 +104,7 @@ internal sealed class TerminalRenderer
                 listing
                     .Fit(_page.Width - indent)
                     .ToList()
-                    .ForEach(line => _page.Add(Margin(indent), new Span(line)));
+                    .ForEach(line => _page.Add(Margin(listing.IsFlush ? 0 : indent), new Span(line)));
                 break;
             case ReportTable table:
                 WriteTable(table, indent);

@@ -193,14 +193,27 @@ internal sealed class SurvivalDocument(VariationReport report, SurvivalReport su
                 {
                     In = layout.Change.IsAnswer ? Formats.Full : Formats.All,
                 },
-                new Paragraph(
-                    figures.Design is [] ? "The file already has this layout." : "Paste this as a design:"
-                ),
-                figures.Design is [] ? null : new Listing(figures.Design),
+                .. YamlOf(figures),
                 new Paragraph(layout.Shared is { } shared ? DescribeShared(shared) : null),
             ]
         );
     }
+
+    private static Block[] YamlOf(LayoutFigures figures) =>
+        figures switch
+        {
+            { Design: [] } => [new Paragraph("The file already has this layout.")],
+            { DesignName: { } name } =>
+            [
+                new Paragraph($"Add these keys to the design '{name}':"),
+                new Listing(figures.Design),
+            ],
+            _ =>
+            [
+                new Paragraph("Paste this at the end of the file:"),
+                new Listing(["designs:", "  sized:", .. figures.Design.Select(line => $"    {line}")]) { IsFlush = true },
+            ],
+        };
 
     private Section WhyNotSmaller(ListedLayout[] listed)
     {

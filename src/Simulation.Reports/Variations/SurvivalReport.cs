@@ -95,6 +95,9 @@ internal sealed record LayoutFigures(IReadOnlyList<SiteNodes> Sites, string? Set
     /// <summary>The lines of YAML that turn the design as written into this layout.</summary>
     public IReadOnlyList<string> Design { get; init; } = [];
 
+    /// <summary>The design of the file that <see cref="Design"/> changes, or null if the file has none.</summary>
+    public string? DesignName { get; init; }
+
     public IReadOnlyList<LossFigures> Losses { get; init; } = [];
 
     /// <summary>The loader's warnings about the layout.</summary>

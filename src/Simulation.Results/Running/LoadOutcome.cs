@@ -134,6 +134,9 @@ internal sealed record ResourceLoad(
     /// <summary>The number of jobs that it accepted.</summary>
     public long Jobs { get; init; }
 
+    /// <summary>The number of jobs that it started to serve.</summary>
+    public double StartedJobs { get; init; }
+
     /// <summary>The jobs that waited for it.</summary>
     public QueueTrend Queue { get; init; }
 

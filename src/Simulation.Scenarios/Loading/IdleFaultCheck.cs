@@ -90,7 +90,7 @@ internal sealed class IdleFaultCheck(ScenarioCell cell, YamlMap root, ProblemLis
             return null;
         }
 
-        string? service = (target as IReplicaTarget)?.Service;
+        string? service = target.SelectedComponent;
         string[] roles =
         [
             .. cell

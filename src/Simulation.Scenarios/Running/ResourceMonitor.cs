@@ -152,6 +152,7 @@ internal sealed class ResourceMonitor
                 HottestKeyUtilization =
                     resource.Size == 0 && busy > 0 ? busy / (_last.At - start).Nanoseconds : 0,
                 Jobs = _last.Reading.Jobs - before.Jobs,
+                StartedJobs = _last.Reading.Started - before.Started,
                 Queue = new QueueTrend(_meanWaiting[0], _meanWaiting[1], _meanWaiting[2]),
                 DelaysWorkers = resource.DelaysWorkers,
                 Tenants = Tenants,

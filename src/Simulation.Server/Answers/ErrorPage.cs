@@ -12,7 +12,7 @@ internal static class ErrorPage
         context.Response.StatusCode = status;
         HtmlText body = new();
         body.Raw("<section>\n").Element("p", text).Raw("<p><a href=\"/\">All runs</a></p>\n</section>\n");
-        return Layout.SendAsync(context, Layout.Write("simlab", title, body));
+        return Layout.SendAsync(context, Layout.Write("simlab", title, body, "status.js"));
     }
 
     /// <summary>Sends a 404 page that does not echo the requested path.</summary>

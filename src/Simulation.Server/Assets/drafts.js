@@ -49,7 +49,7 @@ export class Drafts {
   }
 
   /**
-   * Stores a text that has no file, and returns its name. It never replaces a draft that was edited.
+   * Stores a text that has no file, and returns its name. It never replaces another text.
    * @param {string} stem
    * @param {string} text
    */
@@ -57,7 +57,7 @@ export class Drafts {
     for (let number = 1; ; number++) {
       const name = OWN + (number === 1 ? stem : `${stem}-${number}`);
       const old = this.read(name);
-      if (old && old.text !== old.base) continue;
+      if (old && old.text !== text) continue;
       this.write(name, { base: text, text });
       return name;
     }

@@ -17,12 +17,7 @@ import { onResults } from "./status.js";
   let stored = null;
   const count = number => number.toLocaleString("en-US");
 
-  const element = (tag, style, text) => {
-    const made = document.createElement(tag);
-    if (style) made.className = style;
-    if (text !== undefined) made.textContent = text;
-    return made;
-  };
+  const { create } = SimlabPlayer;
 
   // The selection is stored outside the table, which is replaced whenever the runs change.
   const showTicks = () => {
@@ -99,29 +94,29 @@ import { onResults } from "./status.js";
   };
 
   const card = one => {
-    const parts = { root: element("article", "campaign"), bars: {} };
-    const head = element("h3", "", one.name + " ");
-    parts.state = element("span", "quiet");
-    head.append(element("code", "quiet", one.id), " ", parts.state);
-    parts.meter = element("div", "meter");
+    const parts = { root: create("article", "campaign"), bars: {} };
+    const head = create("h3", "", one.name + " ");
+    parts.state = create("span", "quiet");
+    head.append(create("code", "quiet", one.id), " ", parts.state);
+    parts.meter = create("div", "meter");
     parts.meter.setAttribute("role", "progressbar");
     parts.meter.setAttribute("aria-label", "Trials of " + one.name);
     parts.meter.setAttribute("aria-valuemin", "0");
     for (const kind of ["held", "failed", "unknown"]) {
-      parts.bars[kind] = element("span", kind);
+      parts.bars[kind] = create("span", kind);
       parts.meter.append(parts.bars[kind]);
     }
-    parts.words = element("p", "figures");
-    parts.causes = element("details");
+    parts.words = create("p", "figures");
+    parts.causes = create("details");
     parts.causes.hidden = true;
     parts.causes.open = cards.size < OPEN;
-    parts.why = element("summary");
-    parts.list = element("div");
+    parts.why = create("summary");
+    parts.list = create("div");
     parts.causes.append(parts.why, parts.list);
     parts.causes.addEventListener("toggle", () => explain(parts, one.id));
     parts.list.addEventListener("click", ({ target }) => target.dataset.trial && play(parts, one.id, target));
-    parts.resume = element("p", "figures");
-    parts.opening = Object.assign(element("p", "figures"), { role: "status" });
+    parts.resume = create("p", "figures");
+    parts.opening = Object.assign(create("p", "figures"), { role: "status" });
     parts.root.append(head, parts.meter, parts.words, parts.resume, parts.causes, parts.opening);
     return parts;
   };
@@ -130,7 +125,7 @@ import { onResults } from "./status.js";
   const play = async (parts, id, seed) => {
     parts.job?.abort();
     const job = (parts.job = new AbortController());
-    const note = element("span", "", `Running seed ${seed.textContent}\u2026 `);
+    const note = create("span", "", `Running seed ${seed.textContent}\u2026 `);
     parts.opening.replaceChildren(note, SimlabPlayer.createButton("", () => job.abort(), "Stop"));
     parts.opening.scrollIntoView({ block: "nearest" });
     const onProgress = (percent, words) => (note.textContent = `Seed ${seed.textContent}: ${percent} %, ${words} `);
@@ -138,17 +133,17 @@ import { onResults } from "./status.js";
       const work = await startWork(`/new/sweeps/${encodeURIComponent(id)}/${seed.dataset.trial}`, {}, job);
       const { play: address, said } = await finishWork(work, { signal: job.signal, onProgress });
       if (parts.job !== job) return;
-      parts.opening.replaceChildren(address ? "" : element("span", "bad", said));
+      parts.opening.replaceChildren(address ? "" : create("span", "bad", said));
       if (address) location.href = address;
     } catch (error) {
-      if (parts.job === job) parts.opening.replaceChildren(element("span", "bad", messageOf(error)));
+      if (parts.job === job) parts.opening.replaceChildren(create("span", "bad", messageOf(error)));
     }
   };
 
   const offerResume = async (parts, id) => {
     const { command } = await send(`/sweeps/${encodeURIComponent(id)}/resume`).then(answer => answer.json(), () => ({}));
     if (!parts.isInterrupted) return;
-    if (command) parts.resume.replaceChildren("To resume it, run ", element("code", "command", command));
+    if (command) parts.resume.replaceChildren("To resume it, run ", create("code", "command", command));
     else parts.resume.replaceChildren("To resume it, run the same command again.");
   };
 
@@ -189,13 +184,13 @@ import { onResults } from "./status.js";
     parts.root.classList.toggle("on", isOn);
     parts.state.textContent = isDone ? "done" : isOn ? "running" : "interrupted";
     parts.words.replaceChildren(`${count(one.done)} of ${count(one.trials)} trials: `,
-      element("span", "good", `${count(held)} without failures`), ", ",
-      element("span", one.failed ? "bad" : "quiet", `${count(one.failed)} failed`), ", ",
-      element("span", one.unknown ? "doubtful" : "quiet", `${count(one.unknown)} unknown`));
-    if (one.errors) parts.words.append(", ", element("span", "bad strong", `${count(one.errors)} crashed`));
-    if (one.contradicted) parts.words.append(", ", element("span", "bad strong", `${count(one.contradicted)} not deterministic`));
+      create("span", "good", `${count(held)} without failures`), ", ",
+      create("span", one.failed ? "bad" : "quiet", `${count(one.failed)} failed`), ", ",
+      create("span", one.unknown ? "doubtful" : "quiet", `${count(one.unknown)} unknown`));
+    if (one.errors) parts.words.append(", ", create("span", "bad strong", `${count(one.errors)} crashed`));
+    if (one.contradicted) parts.words.append(", ", create("span", "bad strong", `${count(one.contradicted)} not deterministic`));
     if (isOn && rate > 0)
-      parts.words.append(element("span", "quiet", ` \u00b7 ${rate.toFixed(rate < 10 ? 1 : 0)}/s, ${ago((1000 * (one.trials - one.done)) / rate)} left`));
+      parts.words.append(create("span", "quiet", ` \u00b7 ${rate.toFixed(rate < 10 ? 1 : 0)}/s, ${ago((1000 * (one.trials - one.done)) / rate)} left`));
     parts.causes.hidden = one.causes + one.contradicted === 0;
     parts.why.textContent = one.causes === 1 ? "1 cause" : `${count(one.causes)} causes`;
     parts.wanted = [one.failed, one.unknown, one.errors, one.contradicted, stored].join();

@@ -1,7 +1,7 @@
 // The editor's menu of scenarios. It decides between a file and its draft, and says which one is shown.
 
 import { Drafts, hasNoFile, labelOf } from "./drafts.js";
-import { messageOf, scenarioText } from "./requests.js";
+import { messageOf, scenarioText, Unreachable } from "./requests.js";
 
 /**
  * @typedef {object} Editor
@@ -27,6 +27,8 @@ export class OpenScenario {
   #wanted = "";
   /** @type {string | null} The text on disk, or null if there is no file or it cannot be read. */
   #saved = null;
+  /** Whether the editor has the only copy of its text. */
+  #isUnsaved = false;
 
   /**
    * @param {Editor} editor
@@ -59,12 +61,14 @@ export class OpenScenario {
   save() {
     const text = this.#editor.text();
     const old = this.#drafts.read(this.#name);
-    if (!old && this.#saved === null) this.#rename(this.#drafts.add("untitled", ""));
+    this.#isUnsaved = true;
     try {
+      if (!old && this.#saved === null) this.#rename(this.#drafts.add("untitled", ""));
       this.#drafts.write(
         this.#name,
         text === this.#saved ? null : { base: old?.base ?? this.#saved ?? "", text },
       );
+      this.#isUnsaved = false;
       this.#describe();
     } catch {
       this.#say("bad", "The browser has no room for this draft. Download it before you leave.");
@@ -74,9 +78,10 @@ export class OpenScenario {
   /** Shows what has changed on disk or in another tab. A draft is never replaced by its file. */
   async reload() {
     const name = this.#name;
-    const saved = await this.#read(name).catch(() => null);
-    if (name !== this.#name) return;
+    const saved = await this.#read(name).catch(error => (error instanceof Unreachable ? this.#saved : null));
+    if (name !== this.#name || this.#isUnsaved) return;
     this.#saved = saved;
+    this.#dropDraftIfSaved();
     const text = this.#drafts.read(name)?.text ?? saved;
     if (text !== null && text !== this.#editor.text()) this.#editor.replace(text);
     else if (text !== null) this.#describe();
@@ -110,13 +115,18 @@ export class OpenScenario {
       return null;
     });
     if (name !== this.#wanted) return;
-    [this.#name, this.#saved] = [name, saved];
+    [this.#name, this.#saved, this.#isUnsaved] = [name, saved, false];
+    this.#dropDraftIfSaved();
     const text = this.#drafts.read(name)?.text ?? saved;
     this.#editor.open(text ?? "");
     this.#describe();
     if (text === null)
       this.#say("bad", `Cannot open “${this.label}”. ${reason} Choose another, or start typing.`);
     this.#onOpen();
+  }
+
+  #dropDraftIfSaved() {
+    if (this.#drafts.read(this.#name)?.text === this.#saved) this.#drafts.write(this.#name, null);
   }
 
   #listDrafts() {

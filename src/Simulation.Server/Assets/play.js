@@ -1,7 +1,7 @@
 // The player's page. It shows the original designs, or the last steps of a what-if experiment.
 
 import { Drafts } from "./drafts.js";
-import { describe, finishWork, messageOf, rerun, scenarioText, startWork } from "./requests.js";
+import { describe, finishWork, LEAVE, messageOf, rerun, scenarioText, startWork } from "./requests.js";
 import { createSearchView } from "./search-view.js";
 import { createSettingsForm } from "./settings-form.js";
 import { onServerReturn } from "./status.js";
@@ -16,6 +16,7 @@ import {
   runExperiment,
   SEED_COUNT,
   settingsOf,
+  cancelSettings,
 } from "./what-if.js";
 
 /** @import { Pick } from "../../Simulation.Reports/Html/Assets/player/player.js" */
@@ -179,15 +180,7 @@ function offerSearch(card, playback) {
   const start = () =>
     startJob(SEARCHING, async job => {
       const context = { key: design.key, steps };
-      const id = await startWork(
-        "/new/search",
-        {
-          ...questionOf(design, steps),
-          action: "vary",
-          context,
-        },
-        job,
-      );
+      const id = await startWork("/new/search", { ...questionOf(design, steps), context }, job);
       rememberSearch(id);
       await showSearch(id, job);
     });
@@ -305,8 +298,10 @@ function save(scenario, view) {
  * @param {(error: unknown) => void} onError
  */
 async function startJob(words, work, onError = showProblem) {
+  currentJob.abort(LEAVE);
   cancelJob();
   background.abort();
+  cancelSettings();
   const job = (currentJob = new AbortController());
   try {
     await work({ signal: job.signal, onProgress: panel.showProgress(words, cancelJob) });

@@ -77,7 +77,7 @@
 const POLL_MS = 250;
 const NO_RESPONSE = "The server is not responding. Check that 'simlab serve' is still running.";
 
-class Unreachable extends Error {}
+export class Unreachable extends Error {}
 
 /** @param {unknown} error */
 export const messageOf = error => (error instanceof Error ? error.message : String(error));
@@ -146,25 +146,30 @@ export const startWork = (path, body, { signal }) =>
   inTurn(async () => {
     const { id } = await (await send(path, body)).json();
     followed.add(id);
-    if (signal.aborted) await stopWork(id);
+    if (signal.aborted) await release(id, signal);
     return id;
   });
 
 /** @param {string} id */
 export const stopWork = id => send(`/new/run/${id}/stop`, {});
 
+/** The reason for an abort that leaves the work running, so that the bar of the page shows it. */
+export const LEAVE = new Error("The page no longer follows this work.");
+
+/** @type {(id: string, signal: AbortSignal) => Promise<unknown>} */
+const release = async (id, signal) => (signal.reason === LEAVE ? followed.delete(id) : stopWork(id));
+
 /**
- * Waits until some work has ended, also while the server is away. The job's signal stops the work.
+ * Waits until some work has ended, also while the server is away. The job's signal stops or leaves the work.
  * @param {string} id
  * @param {Job} job
  * @returns {Promise<WorkDetails>}
  */
 export async function finishWork(id, { signal, onProgress }) {
-  followed.add(id);
-
   // If the server cannot be told, the bar of every page still offers to stop the work.
-  signal.addEventListener("abort", () => inTurn(() => stopWork(id)).catch(() => followed.delete(id)));
-  for (let percent = 0; ; await new Promise(resolve => setTimeout(resolve, POLL_MS))) {
+  signal.addEventListener("abort", () => inTurn(() => release(id, signal)).catch(() => followed.delete(id)));
+  for (let percent = 0; signal.reason !== LEAVE; await new Promise(resolve => setTimeout(resolve, POLL_MS))) {
+    followed.add(id);
     try {
       /** @type {WorkDetails} */
       const work = await (await send(`/new/run/${id}`)).json();
@@ -172,10 +177,14 @@ export async function finishWork(id, { signal, onProgress }) {
       percent = work.percent;
       onProgress(percent, work.words);
     } catch (error) {
-      if (!(error instanceof Unreachable) || signal.aborted) throw error;
+      if (!(error instanceof Unreachable) || signal.aborted) {
+        followed.delete(id);
+        throw error;
+      }
       onProgress(percent, "waits for the server");
     }
   }
+  throw LEAVE;
 }
 
 /**

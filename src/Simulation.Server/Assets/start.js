@@ -1,20 +1,14 @@
 import { createEditor } from "./editor.js";
 import { OpenScenario } from "./open-scenario.js";
-import { finishWork, messageOf, startWork } from "./requests.js";
+import { finishWork, messageOf, send, startWork } from "./requests.js";
 import { onServerReturn } from "./status.js";
 
 const byId = id => document.getElementById(id);
 const [run, compare, stop, checked, problems, going, words, report, said, design, drawn, diagram] =
   ["run", "compare-designs", "stop", "checked", "problems", "going", "words", "report", "said", "design", "drawn", "diagram"].map(byId);
 const meter = going.querySelector(".meter");
-const element = (tag, style, content) => {
-  const made = document.createElement(tag);
-  if (style) made.className = style;
-  if (content !== undefined) made.textContent = content;
-  return made;
-};
-const post = (path, document) =>
-  fetch(path, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(document) });
+const { create } = SimlabPlayer;
+const post = async (path, body) => (await send(path, body)).json();
 
 const editor = createEditor(byId("editor"), { onChange: () => changed(), onRun: () => run.hidden || run.click() });
 
@@ -27,14 +21,13 @@ let drawing = 0;
 const draw = async () => {
   const mine = ++drawing;
   const answer = await post("/new/topology?design=" + Math.max(0, design.selectedIndex), { text: editor.text() })
-    .then(response => response.json())
     .catch(() => ({}));
   if (mine !== drawing) return;
   if (!answer.html) {
     showOutdated("This scenario cannot be drawn.");
     return;
   }
-  design.replaceChildren(...answer.designs.map(name => element("option", "", name)));
+  design.replaceChildren(...answer.designs.map(name => create("option", "", name)));
   design.selectedIndex = answer.design;
   design.hidden = answer.designs.length < 2;
   // The server escapes this HTML, and the content security policy blocks inline scripts.
@@ -55,7 +48,7 @@ const check = async () => {
     return;
   }
   try {
-    const answer = await (await post("/new/check", { text: editor.text() })).json();
+    const answer = await post("/new/check", { text: editor.text() });
     if (mine !== turn) return;
     if (answer.problem) {
       checked.textContent = answer.problem;
@@ -65,14 +58,14 @@ const check = async () => {
     const errors = found.filter(one => !one.warning).length;
     editor.showProblems(found);
     problems.replaceChildren(...found.map(one => {
-      const item = element("li", one.warning ? "doubtful" : "bad");
+      const item = create("li", one.warning ? "doubtful" : "bad");
       if (one.line > 0) {
-        const place = element("button", "", `line ${one.line}`);
+        const place = create("button", "", `line ${one.line}`);
         place.type = "button";
         place.addEventListener("click", () => editor.select(one));
         item.append(place, " ");
       }
-      item.append(element("span", "", one.message));
+      item.append(create("span", "", one.message));
       return item;
     }));
     checked.className = errors ? "bad" : "good";
@@ -80,9 +73,9 @@ const check = async () => {
     run.disabled = compare.disabled = errors > 0;
     if (errors) showOutdated("Fix the problems to update the diagram.");
     else draw();
-  } catch {
+  } catch (error) {
     checked.className = "bad";
-    checked.textContent = "The server is not responding.";
+    checked.textContent = messageOf(error);
   }
 };
 let soon = 0;
@@ -123,7 +116,7 @@ const showResult = one => {
   const [style, sentence] = one.play && !one.report ? ["", "The table is ready."] : verdict[one.exit] ?? ["bad", "The run did not finish."];
   words.className = style + " strong";
   words.textContent = sentence;
-  const link = (name, href) => Object.assign(element("a", "strong", name), { href });
+  const link = (name, href) => Object.assign(create("a", "strong", name), { href });
   if (one.report) report.append(link("Player", one.play), " \u00b7 ", link("Report", one.report));
   else if (one.play) report.append(link("Table", one.play));
   said.hidden = !one.said;
@@ -161,7 +154,7 @@ stop.addEventListener("click", event => event.detail > 1 || job?.abort());
 byId("download").addEventListener("click", () => {
   const href = "data:application/yaml;charset=utf-8," + encodeURIComponent(editor.text());
   const download = scenario.label.split(/[/\\]/).pop().replace(/\.ya?ml$/, "") + ".yaml";
-  Object.assign(element("a"), { href, download }).click();
+  Object.assign(create("a"), { href, download }).click();
 });
 
 onServerReturn(() => scenario.reload().then(check));

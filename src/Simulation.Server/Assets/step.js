@@ -16,12 +16,7 @@ import { onServerReturn } from "./status.js";
   // Repeats the request that failed, or is null.
   let retry = null;
 
-  const element = (tag, style, text) => {
-    const cell = document.createElement(tag);
-    if (style) cell.className = style;
-    cell.textContent = text;
-    return cell;
-  };
+  const { create } = SimlabPlayer;
   const seconds = nanoseconds => (nanoseconds / 1e9).toFixed(9);
   const way = record => (record.target ? `${record.source} \u2192 ${record.target}` : record.source);
   const nodeOf = name => name.slice(name.indexOf("@") + 1);
@@ -52,8 +47,8 @@ import { onServerReturn } from "./status.js";
     list.replaceChildren(...records.map((record, place) => {
       const row = document.createElement("tr");
       row.dataset.place = place;
-      row.append(element("td", "number", seconds(record.time)), element("td", "kind " + record.kind, record.kind),
-        element("td", "", way(record)), element("td", "detail", record.detail));
+      row.append(create("td", "number", seconds(record.time)), create("td", "kind " + record.kind, record.kind),
+        create("td", "", way(record)), create("td", "detail", record.detail));
       return row;
     }));
   };
@@ -73,8 +68,8 @@ import { onServerReturn } from "./status.js";
     time.value = seconds(record.time);
     scrub.value = record.time;
     scrub.setAttribute("aria-valuetext", seconds(record.time) + " seconds");
-    now.replaceChildren(element("span", "mono quiet", `${seconds(record.time)} s  #${record.index.toLocaleString("en-US")}`), " ",
-      element("span", "strong", record.kind), ` ${way(record)} `, element("span", "mono", record.detail));
+    now.replaceChildren(create("span", "mono quiet", `${seconds(record.time)} s  #${record.index.toLocaleString("en-US")}`), " ",
+      create("span", "strong", record.kind), ` ${way(record)} `, create("span", "mono", record.detail));
     mark();
     later();
     remember();
@@ -86,7 +81,7 @@ import { onServerReturn } from "./status.js";
     const earlier = record.operation === null ? [] : await ask("before", record.index, String(record.operation)).catch(() => []);
     const request = earlier.find(one => one.operation === record.operation && one.source === client && one.target);
     if (request && record === records[at] && !now.querySelector(".request"))
-      now.append(element("span", "request mono quiet", `Request at ${seconds(request.time)} s: ${request.detail}`));
+      now.append(create("span", "request mono quiet", `Request at ${seconds(request.time)} s: ${request.detail}`));
   };
 
   // Highlights the nodes involved in the current event.
@@ -127,16 +122,16 @@ import { onServerReturn } from "./status.js";
         const row = document.createElement("tr");
         row.dataset.name = node.name;
         const isOther = before.size > 0 && before.get(node.name) !== node.state;
-        const head = element("th", "", node.name);
+        const head = create("th", "", node.name);
         head.scope = "row";
-        row.append(head, element("td", isOther ? "other" : "", node.state));
+        row.append(head, create("td", isOther ? "other" : "", node.state));
         return row;
       }));
       before = states;
       answered = instant;
       nodes.classList.remove("old");
       made.textContent = `State after all events at ${seconds(instant)} s. Changes since the previous view are underlined.`;
-      if (answer.warning) made.append(" ", element("strong", "doubtful", answer.warning));
+      if (answer.warning) made.append(" ", create("strong", "doubtful", answer.warning));
       mark();
     } catch (problem) {
       if (problem.name !== "AbortError") made.textContent = "The server is not responding.";

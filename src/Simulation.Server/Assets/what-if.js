@@ -72,6 +72,14 @@ export function questionOf(design, steps) {
   return { run: design.key, faults, changes, title };
 }
 
+let settingsRequests = new AbortController();
+
+/** Stops the server from testing choices, so that a rerun does not wait for that. */
+export function cancelSettings() {
+  settingsRequests.abort();
+  settingsRequests = new AbortController();
+}
+
 /**
  * Returns the settings of a design after some steps. They are fetched apart, because the server tests each choice.
  * @param {Design} design
@@ -84,7 +92,7 @@ export function settingsOf(design, steps, beforeRequest = () => {}) {
   let known = settings.get(key);
   if (!known) {
     beforeRequest();
-    const job = { signal: new AbortController().signal, onProgress() {} };
+    const job = { signal: settingsRequests.signal, onProgress() {} };
     known = describe(question, job, true).then(one => one.settings);
     settings.set(key, known);
     known.catch(() => settings.delete(key));

@@ -26,8 +26,10 @@ internal sealed class WhatIfRoute(
 {
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(150);
 
-    /// <summary>The rerun that was requested last. Reruns take turns.</summary>
-    private Task _latest = Task.CompletedTask;
+    private readonly Lock _lock = new();
+
+    /// <summary>Completes with all reruns that were requested so far. They take turns.</summary>
+    private Task _requested = Task.CompletedTask;
 
     public void Map(IEndpointRouteBuilder routes)
     {
@@ -88,7 +90,7 @@ internal sealed class WhatIfRoute(
             context,
             new(
                 $"the search for settings of {stored?.Report.Scenario ?? example?.Scenario}",
-                $"search {request.Run} {request.Context}",
+                $"search {request.Run} {string.Join(' ', [.. request.WhatIf.Faults, .. request.WhatIf.Changes.Select(one => $"{one}")])}",
                 RunAsync
             )
             {
@@ -108,7 +110,13 @@ internal sealed class WhatIfRoute(
             done => percent = done,
             context.RequestAborted
         );
-        Task earlier = Interlocked.Exchange(ref _latest, rerun);
+        Task earlier;
+        lock (_lock)
+        {
+            earlier = _requested.IsCompleted ? Task.CompletedTask : _requested;
+            _requested = Task.WhenAll(earlier, rerun);
+        }
+
         while (
             await Task.WhenAny(rerun, Task.Delay(ProgressInterval, context.RequestAborted))
                 .ConfigureAwait(false) != rerun
@@ -151,8 +159,7 @@ internal sealed class WhatIfRoute(
     }
 
     private static JsonObject ToJson(Rerun rerun) =>
-        rerun.Search is not null ? new() { ["search"] = JsonNode.Parse(rerun.Search) }
-        : rerun is { Playback: null, Scenario: null }
+        rerun is { Playback: null, Scenario: null }
             ? new() { ["problem"] = string.Join('\n', rerun.Problems), ["path"] = rerun.RefusedPath }
         : new()
         {
@@ -170,7 +177,7 @@ internal sealed class WhatIfRoute(
     {
         public const string Fields =
             "a run's key in 'run', a list of strings in 'faults', and optionally a map of strings in 'changes' "
-            + "and run, describe or vary in 'action'";
+            + "and run or describe in 'action'";
 
         /// <inheritdoc cref="WorkOrder.Context"/>
         public string? Context { get; init; }
@@ -199,12 +206,8 @@ internal sealed class WhatIfRoute(
             string run = body.GetProperty("run").GetString() ?? "";
             return Optional("action")?.GetString() switch
             {
-                null or "run" => new(run, whatIf),
+                null or "run" => new(run, whatIf) { Context = Optional("context")?.GetRawText() },
                 "describe" => new(run, whatIf with { Action = RerunAction.Describe }),
-                "vary" => new(run, whatIf with { Action = RerunAction.Vary })
-                {
-                    Context = Optional("context")?.GetRawText(),
-                },
                 _ => null,
             };
         }

@@ -63,7 +63,7 @@ internal sealed record ServiceOptions : IValidatedOptions, IConditionalOptions, 
     )]
     public ColdOptions? Cold { get; init; }
 
-    [Option("The number of requests that a replica processes concurrently.", Min = "1")]
+    [Option("The number of requests that a replica processes concurrently.", Min = "1", SuggestedFor = "concurrency")]
     [Decision(IsMain = true)]
     public int Workers { get; init; } = 1;
 

@@ -118,7 +118,7 @@ internal record ReplicationOptions
         Lag is not null && !UsesLogShipping && product is null ? "'lag' requires 'mode: async'"
         : UsesLogShipping && consistency is not null
             ? $"'mode' and 'consistency: {consistency}' both choose how writes are replicated: "
-                + "remove 'mode' or 'consistency'"
+                + $"remove {(Lag is null ? "'mode'" : "'mode' and 'lag',")} or 'consistency'"
         : UsesLogShipping && product is null && protocol is not (null or "primary-backup")
             ? $"'mode' requires protocol 'primary-backup', not '{protocol}': remove 'mode' or 'protocol'"
         : null;

@@ -218,6 +218,29 @@ public sealed class OwnServersTests
         );
 
     [Fact]
+    public void A_count_of_replicas_does_not_move_a_synchronous_standby_to_another_region() =>
+        AssertRefused(
+            "components: {web: {product: rds-multi-az, servers: {east: 2, west: 2}, replication: {factor: 2}}}",
+            "no standby in another region"
+        );
+
+    /// <summary>The only replica is down for 5 of 10 s. Three other nodes have empty slots.</summary>
+    [Fact]
+    public void A_restart_of_a_component_hits_a_node_that_runs_it() =>
+        AssertHolds(
+            """
+            name: slots
+            duration: 10s
+            topology: {regions: {eu: 4}}
+            components: {web: {kind: service, autoscale: {kind: hpa, target: {cpu: 65%}, min: 1, max: 4}}}
+            workload: {rate: 20/s}
+            faults: {at: 2s, inject: restart, component: web, mode: one, takes: 5s}
+            expect: availability < 70%
+            """,
+            "--seeds=4"
+        );
+
+    [Fact]
     public void A_router_does_not_split_writes_between_stores() =>
         AssertRefused(
             """

@@ -26,6 +26,12 @@ public sealed class ShortFormTests
         Load + "faults: {at: 5s, inject: crash, target: db, role: leader}",
         Load + "faults: [{at: 5s, inject: crash, service: db, roles: leader}]"
     )]
+    [InlineData(Load + "expect: p99 < 2s during 2s..4s", Load + "expect: [{that: p99 < 2s, during: 2s..4s}]")]
+    [InlineData(Load + "expect: p99 during 2s..4s < 2s", Load + "expect: [{that: p99 < 2s, during: 2s..4s}]")]
+    [InlineData(
+        Load + "faults: {at: 5s, inject: crash, value: 1}",
+        Load + "faults: {at: 5s, inject: crash, value: 1, mode: fixed}"
+    )]
     public void A_block_resolves_as_its_long_form(string brief, string full) =>
         Assert.Equal(Resolved(Database + full), Resolved(Database + brief));
 

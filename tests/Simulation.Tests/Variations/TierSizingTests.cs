@@ -252,6 +252,27 @@ public sealed class TierSizingTests
         Assert.Equal("billing", $"{result.Design.GetProperty("limited_by").GetProperty("component")}");
     }
 
+    [SlowFact]
+    public void Each_store_keeps_its_primary_on_a_server_of_its_own_tier()
+    {
+        const string File = """
+            name: two-stores
+            duration: 30s
+            topology: {regions: {eu: {zones: [a, b, c], nodes: [n1, n2, n3]}}}
+            components:
+              web: {kind: service, calls: [db1, db2], balance: {check: {every: 1s}}}
+              db1: {product: redis-sentinel, primary: n1}
+              db2: {product: redis-sentinel, primary: n2}
+            workload: {target: web, rate: 3/s, timeout: 2s}
+            expect: rto < 60s
+            """;
+
+        string screen = InProcessCli.Run(File, "vary", "-", "--survive", "zone").Output;
+
+        Assert.Matches("db1: .*primary: db1-1", screen);
+        Assert.Matches("db2: .*primary: db2-2", screen);
+    }
+
     /// <summary>The fault names the second API server, and the setting the third database server.</summary>
     [SlowFact]
     public void The_printed_design_passes_when_pasted_and_replaces_named_nodes()
@@ -272,6 +293,8 @@ public sealed class TierSizingTests
         ];
         Assert.Equal(
             [
+                "designs:",
+                "sized:",
                 "components:",
                 "api: {servers: 2}",
                 "db: {primary-backup: {primary: db-3}, servers: 3}",
@@ -282,7 +305,7 @@ public sealed class TierSizingTests
             ],
             design.Select(line => line.Trim())
         );
-        string pasted = $"{file}designs:\n answer:\n{string.Join('\n', design)}\n".MustReplace(
+        string pasted = $"{file}{string.Join('\n', design)}\n".MustReplace(
             "rto < 60s}",
             "rto < 60s}, {that: cost == $730}"
         );
