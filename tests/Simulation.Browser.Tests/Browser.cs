@@ -40,7 +40,9 @@ public sealed class Browser : IAsyncLifetime
         _browser = await (
             Environment.GetEnvironmentVariable("SIMLAB_FIREFOX") is { } firefox
                 ? _playwright.Firefox.LaunchAsync(new() { ExecutablePath = firefox, Channel = "moz-firefox" })
-                : _playwright.Chromium.LaunchAsync(new() { ExecutablePath = program, Args = ["--no-sandbox"] })
+                : _playwright.Chromium.LaunchAsync(
+                    new() { ExecutablePath = program, Args = ["--no-sandbox"] }
+                )
         );
     }
 

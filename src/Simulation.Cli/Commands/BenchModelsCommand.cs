@@ -185,7 +185,15 @@ internal sealed class BenchModelsCommand : Command
         LevelResult MeasureOne(int index, RunWishes options)
         {
             LevelRunner RunnerOf(int offset) =>
-                new(_laboratory, setups[index].Level, (seeds.First ?? 1) + (ulong)offset, options with { Progress = null });
+                new(
+                    _laboratory,
+                    setups[index].Level,
+                    (seeds.First ?? 1) + (ulong)offset,
+                    options with
+                    {
+                        Progress = null,
+                    }
+                );
             return LevelResult.Measure(
                 setups[index],
                 [.. Enumerable.Range(0, seeds.Count).Select(RunnerOf)],

@@ -50,7 +50,8 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
     public LevelCapacity Measure(int? estimate, bool addsFaults)
     {
         // The search waits for the first elections itself.
-        ScenarioDocument written = CreateScenario(estimate is > 0 and int rate ? rate : FirstRate, seconds: 1).With("warmup", "1s");
+        ScenarioDocument written = CreateScenario(estimate is > 0 and int rate ? rate : FirstRate, seconds: 1)
+            .With("warmup", "1s");
         CapacityFault? loss = written.Find("faults") is YamlList faults
             ? new("down", () => [.. faults.Items.Cast<YamlMap>()], SimDuration.Zero)
             : null;

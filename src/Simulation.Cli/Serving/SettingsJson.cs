@@ -11,7 +11,10 @@ internal static class SettingsJson
     /// <summary>Returns the settings as a JSON array.</summary>
     /// <param name="exercise">The rules that limit the menu, or null if the scenario is no exercise.</param>
     public static string Write(WhatIfScenario scenario, ExerciseWhatIf? exercise, Func<bool> isCancelled) =>
-        ArrayOf(Offered(scenario, exercise).TakeWhile(_ => !isCancelled()), one => ToJson(one.Control, one.Choices)).ToJsonString();
+        ArrayOf(Offered(scenario, exercise).TakeWhile(_ => !isCancelled()), one =>
+                ToJson(one.Control, one.Choices)
+            )
+            .ToJsonString();
 
     /// <summary>
     /// Returns the main controls and the others that the author wrote, each with the values that load. An unset mode

@@ -69,7 +69,12 @@ internal static class WhatIf
         }
     }
 
-    private static Rerun Describe(WhatIfScenario scenario, RerunRequest request, ExerciseWhatIf? exercise, Func<bool> isCancelled)
+    private static Rerun Describe(
+        WhatIfScenario scenario,
+        RerunRequest request,
+        ExerciseWhatIf? exercise,
+        Func<bool> isCancelled
+    )
     {
         (string written, string resolved) = scenario.Prune();
         return new(null, Redaction.WithReferences(resolved), [])
@@ -77,7 +82,9 @@ internal static class WhatIf
             Scenario = exercise?.WriteAnswer(scenario)
                 ?? Redaction.WithReferences(request.IsResolved ? StoredRun.ResolvedNote + written : written),
             Settings =
-                request.IsResolved || request.OmitsSettings ? null : SettingsJson.Write(scenario, exercise, isCancelled),
+                request.IsResolved || request.OmitsSettings
+                    ? null
+                    : SettingsJson.Write(scenario, exercise, isCancelled),
         };
     }
 

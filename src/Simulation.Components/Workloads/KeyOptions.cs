@@ -10,7 +10,10 @@ public sealed record KeyOptions : IValidatedOptions
     [Option("The number of keys.", Min = "1", Max = "1000000000")]
     public int Count { get; init; } = 10;
 
-    [Option("The key distribution. One of uniform, zipf(exponent) or hot(keys, share).", SuggestedFor = "distribution")]
+    [Option(
+        "The key distribution. One of uniform, zipf(exponent) or hot(keys, share).",
+        SuggestedFor = "distribution"
+    )]
     public string Pick { get; init; } = "uniform";
 
     [Option(

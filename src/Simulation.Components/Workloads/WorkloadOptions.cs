@@ -123,12 +123,16 @@ public sealed partial record WorkloadOptions : IValidatedOptions, IScriptedOptio
     )]
     public MixOptions? Mix { get; init; }
 
-    [Option("The consistency of the workload's reads, such as {from: nearest} or {level: majority}. "
- + "'mix: {read: 80%, write: 20%}' sets their share.")]
+    [Option(
+        "The consistency of the workload's reads, such as {from: nearest} or {level: majority}. "
+            + "'mix: {read: 80%, write: 20%}' sets their share."
+    )]
     public ReadOptions Reads { get; init; } = new();
 
-    [Option("The consistency of the workload's writes, such as {ack: 1} or {ack: majority}. "
- + "'mix: {read: 80%, write: 20%}' sets their share.")]
+    [Option(
+        "The consistency of the workload's writes, such as {ack: 1} or {ack: majority}. "
+            + "'mix: {read: 80%, write: 20%}' sets their share."
+    )]
     public WriteOptions Writes { get; init; } = new();
 
     [Option(

@@ -23,7 +23,6 @@ internal sealed class ServerEdits
     /// <summary>For each reference, the servers that replace its nodes. A node without one has a null.</summary>
     private readonly Dictionary<(string Path, string Node), string?> _successors = [];
 
-
     private ServerEdits(ScenarioCell cell)
     {
         (_cell, _written, _nodes) = (cell, new(cell.Stages!.Translated), [.. new LayoutDraft(cell).Nodes]);
@@ -138,7 +137,9 @@ internal sealed class ServerEdits
         ILookup<string, string> paths = Unclaimed()
             .Where(one =>
                 tier.NamedNodes is not []
-                || !others.Any(other => one.Path.StartsWith($"components.{other.Name}.", StringComparison.Ordinal))
+                || !others.Any(other =>
+                    one.Path.StartsWith($"components.{other.Name}.", StringComparison.Ordinal)
+                )
             )
             .ToLookup(one => one.Node, one => one.Path, StringComparer.Ordinal);
 
@@ -153,8 +154,8 @@ internal sealed class ServerEdits
             List<string> free = [.. servers[region.Key]];
             foreach ((int index, NodeSite node) in region.Index().Where(one => paths.Contains(one.Item.Name)))
             {
-                string? server =
-                    free.Find(one => one == servers[region.Key].ElementAtOrDefault(index)) ?? free.LastOrDefault();
+                string? server = free.Find(one => one == servers[region.Key].ElementAtOrDefault(index))
+                    ?? free.LastOrDefault();
                 if (server is null && tier.NamedNodes is [])
                 {
                     break;
@@ -191,7 +192,10 @@ internal sealed class ServerEdits
 
     private void Set(string path, string value, YamlNode? current = null)
     {
-        if ((current ?? _written.Find(path)) is not { } before || ResolvedYamlWriter.WriteFlow(before) != value)
+        if (
+            (current ?? _written.Find(path)) is not { } before
+            || ResolvedYamlWriter.WriteFlow(before) != value
+        )
         {
             _edits.Add(Edit.At(path, value));
         }

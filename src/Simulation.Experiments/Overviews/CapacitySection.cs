@@ -64,7 +64,11 @@ internal sealed class CapacitySection(OverviewDesigns designs, bool hasChart)
         return design.Verdict switch
         {
             CapacityVerdict.Found => new("found", rate, $"{Figures.Approximate(rate!.Value, digits: 2)}/s"),
-            CapacityVerdict.AtLeast => new("at-least", rate, CapacityText.Answer(design.Verdict, rate!.Value)),
+            CapacityVerdict.AtLeast => new(
+                "at-least",
+                rate,
+                CapacityText.Answer(design.Verdict, rate!.Value)
+            ),
             CapacityVerdict.AtMost => new("at-most", rate, CapacityText.Answer(design.Verdict, rate!.Value)),
             CapacityVerdict.None => new("found", 0, new(CapacityText.Answer(design), Tone.Bad)),
             CapacityVerdict.Unknown => design.HasNoLimit

@@ -22,7 +22,12 @@ internal static class DescribedTarget
             (IsNamed(node.Name) && node.Name != component)
             || (
                 selectsPlaces
-                && (IsNamed(node.Place.Zone) || IsNamed($"{node.Place.Region}/{node.Place.Zone}") || IsNamed(node.Place.Region) || IsNamed(node.Place.Cloud))
+                && (
+                    IsNamed(node.Place.Zone)
+                    || IsNamed($"{node.Place.Region}/{node.Place.Zone}")
+                    || IsNamed(node.Place.Region)
+                    || IsNamed(node.Place.Cloud)
+                )
             );
 
         context.Activation.Component = component;

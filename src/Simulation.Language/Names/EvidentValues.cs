@@ -120,7 +120,9 @@ internal static class EvidentValues
 
     private static YamlMap WithCount(YamlMap fault, KindCatalog kinds) =>
         fault["value"] is not null
-        && kinds.FindFault(fault.Options().Text("inject") ?? "")?.OptionsType.IsAssignableTo(typeof(NodeTarget)) == true
+        && kinds
+            .FindFault(fault.Options().Text("inject") ?? "")
+            ?.OptionsType.IsAssignableTo(typeof(NodeTarget)) == true
             ? fault.WithDefaults([new("mode", "fixed")])
             : fault;
 

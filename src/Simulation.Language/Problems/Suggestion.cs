@@ -71,7 +71,10 @@ internal static class Suggestion
         (
             from part in word.Split('_')
             let found = Array.FindAll(names, name =>
-                name.Split('-', '_', '.').Any(own => own.TrimEnd('s').Equals(part.TrimEnd('s'), StringComparison.OrdinalIgnoreCase))
+                name.Split('-', '_', '.')
+                    .Any(own =>
+                        own.TrimEnd('s').Equals(part.TrimEnd('s'), StringComparison.OrdinalIgnoreCase)
+                    )
             )
             where found.Length is > 0 and <= ContainingNamesMax
             select $"{Prefix}'{string.Join("' or '", found)}'?"

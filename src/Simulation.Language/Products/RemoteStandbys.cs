@@ -37,14 +37,7 @@ internal static class RemoteStandbys
         }
 
         IReadOnlyList<YamlScalar> places = DeclaredNames.ScalarsOf(component["runs-on"]);
-        NodeSite[] nodes =
-        [
-            .. product.Nodes.Where(node => places is [] || places.Any(place => node.IsIn(place.Text))),
-        ];
-        string? primary = component.Options().Text($"{Protocol}.primary");
-        NodeSite[] ordered = [.. nodes.OrderBy(node => primary is null || !node.IsIn(primary))];
-        NodeSite[] local = Array.FindAll(ordered, node => node.Place.Region == ordered[0].Place.Region);
-        NodeSite[] remote = [.. nodes.Except(local)];
+        (NodeSite[] local, NodeSite[] remote) = SplitNodes(component, product, places);
         if (remote is [] || !CanSeparate((component, whole), product, hasOperator, (local, remote), problems))
         {
             return component;
@@ -89,6 +82,23 @@ internal static class RemoteStandbys
         return hasOperator
             ? component.Change(Protocol, section => WithRemoteOperator((YamlMap)section))
             : component;
+    }
+
+    /// <summary>Returns the nodes in the primary's region, with the primary first, and the others.</summary>
+    private static (NodeSite[] Local, NodeSite[] Remote) SplitNodes(
+        YamlMap component,
+        NamedProduct product,
+        IReadOnlyList<YamlScalar> places
+    )
+    {
+        NodeSite[] nodes =
+        [
+            .. product.Nodes.Where(node => places is [] || places.Any(place => node.IsIn(place.Text))),
+        ];
+        string? primary = component.Options().Text($"{Protocol}.primary");
+        NodeSite[] ordered = [.. nodes.OrderBy(node => primary is null || !node.IsIn(primary))];
+        NodeSite[] local = Array.FindAll(ordered, node => node.Place.Region == ordered[0].Place.Region);
+        return (local, [.. nodes.Except(local)]);
     }
 
     /// <summary>Returns whether the rule applies. Reports a store that would need it, but cannot have it.</summary>

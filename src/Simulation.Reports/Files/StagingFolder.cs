@@ -56,7 +56,10 @@ internal sealed class StagingFolder
 
     /// <summary>Deletes the staging folders that killed processes have left in a results folder.</summary>
     public static void DeleteAbandonedBelow(string root) =>
-        Array.ForEach(Directory.Exists(root) ? Directory.GetDirectories(root, "*", OwnEntries) : [], DeleteUnlocked);
+        Array.ForEach(
+            Directory.Exists(root) ? Directory.GetDirectories(root, "*", OwnEntries) : [],
+            DeleteUnlocked
+        );
 
     /// <summary>Deletes a folder recursively, if it exists.</summary>
     public static void Delete(string folder)

@@ -211,7 +211,10 @@ internal sealed class SurvivalDocument(VariationReport report, SurvivalReport su
             _ =>
             [
                 new Paragraph("Paste this at the end of the file:"),
-                new Listing(["designs:", "  sized:", .. figures.Design.Select(line => $"    {line}")]) { IsFlush = true },
+                new Listing(["designs:", "  sized:", .. figures.Design.Select(line => $"    {line}")])
+                {
+                    IsFlush = true,
+                },
             ],
         };
 

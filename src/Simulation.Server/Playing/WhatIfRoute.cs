@@ -84,13 +84,14 @@ internal sealed class WhatIfRoute(
             return new((int)exit, null, string.Join('\n', found.Problems)) { Search = found.Search };
         }
 
+        string steps = string.Concat(request.WhatIf.Faults) + string.Concat(request.WhatIf.Changes);
         var stored = runs.FindRun(request.Run);
         Example? example = Example.All.FirstOrDefault(one => one.Runs.Any(run => run.Key == request.Run));
         return work.StartAsync(
             context,
             new(
                 $"the search for settings of {stored?.Report.Scenario ?? example?.Scenario}",
-                $"search {request.Run} {string.Join(' ', [.. request.WhatIf.Faults, .. request.WhatIf.Changes.Select(one => $"{one}")])}",
+                $"search {request.Run} {steps}",
                 RunAsync
             )
             {
@@ -161,14 +162,16 @@ internal sealed class WhatIfRoute(
     private static JsonObject ToJson(Rerun rerun) =>
         rerun is { Playback: null, Scenario: null }
             ? new() { ["problem"] = string.Join('\n', rerun.Problems), ["path"] = rerun.RefusedPath }
-        : new()
-        {
-            ["playback"] = JsonNode.Parse(rerun.Playback ?? "null"),
-            ["resolved"] = rerun.Resolved,
-            ["scenario"] = rerun.Scenario ?? rerun.Resolved,
-            ["settings"] = JsonNode.Parse(rerun.Settings ?? "null"),
-            ["warnings"] = new JsonArray([.. rerun.Problems.Select(warning => JsonValue.Create(warning))]),
-        };
+            : new()
+            {
+                ["playback"] = JsonNode.Parse(rerun.Playback ?? "null"),
+                ["resolved"] = rerun.Resolved,
+                ["scenario"] = rerun.Scenario ?? rerun.Resolved,
+                ["settings"] = JsonNode.Parse(rerun.Settings ?? "null"),
+                ["warnings"] = new JsonArray([
+                    .. rerun.Problems.Select(warning => JsonValue.Create(warning)),
+                ]),
+            };
 
     private static Task SendLineAsync(HttpContext context, JsonObject line) =>
         context.Response.WriteAsync(line.ToJsonString() + "\n", context.RequestAborted);

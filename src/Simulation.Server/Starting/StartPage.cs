@@ -36,7 +36,9 @@ internal static class StartPage
         WriteGroup(body, "Files in this folder", scenarios.Where(one => one.IsFile));
         WriteGroup(body, "Bundled scenarios", scenarios.Where(one => !one.IsFile));
         body.Raw("</select></label> <button id=\"blank\" type=\"button\">New scenario</button>\n")
-            .Raw("<span id=\"draft\" class=\"bar\" role=\"status\"></span></p>\n<p id=\"title\" class=\"quiet\"></p>\n")
+            .Raw(
+                "<span id=\"draft\" class=\"bar\" role=\"status\"></span></p>\n<p id=\"title\" class=\"quiet\"></p>\n"
+            )
             .Raw("<div class=\"panes\"><div><div id=\"editor\"></div>\n")
             .Raw("<p class=\"bar\"><button id=\"run\" type=\"button\" class=\"main\" disabled>Run</button> ")
             .Raw("<button id=\"compare-designs\" type=\"button\" disabled>Compare in a table</button> ")

@@ -63,7 +63,11 @@ internal sealed record ServiceOptions : IValidatedOptions, IConditionalOptions, 
     )]
     public ColdOptions? Cold { get; init; }
 
-    [Option("The number of requests that a replica processes concurrently.", Min = "1", SuggestedFor = "concurrency")]
+    [Option(
+        "The number of requests that a replica processes concurrently.",
+        Min = "1",
+        SuggestedFor = "concurrency"
+    )]
     [Decision(IsMain = true)]
     public int Workers { get; init; } = 1;
 
