@@ -315,10 +315,13 @@ public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
             await File.ReadAllTextAsync(Path.Combine(lab.Folder, "what-if.yaml"), Cancel)
         );
         Assert.Equal(0, await lab.SimlabAsync("run", "what-if.yaml", "-v"));
-        Match failed = Regex.Match(lab.Output, @"failed requests +([\d,]+)");
-        Assert.True(failed.Success, lab.Output);
+        int failed = Regex
+            .Match(lab.Output, @"Failed requests .*\n(?: +\S.*? +([\d,]+)\n)+")
+            .Groups[1]
+            .Captures.Sum(count => int.Parse(count.Value.Replace(",", "")));
+        Assert.True(failed > 0, lab.Output);
         await Expect(Row(page, "failed requests").Locator("td > :first-child").Last)
-            .ToHaveTextAsync(failed.Groups[1].Value);
+            .ToHaveTextAsync(FormattableString.Invariant($"{failed:N0}"));
     }
 
     internal static async Task ChangeAsync(IPage page, string target, string path, string value)

@@ -112,7 +112,10 @@ internal static class DatabaseValidator
             if (options.Replicas.Count > 0 || options.Promote != new PromoteOptions())
             {
                 yield return options.Replicas.Count > 0
-                    ? ("replicas", "this option requires a primary: set 'primary'")
+                    ? (
+                        "replicas",
+                        "this option requires a primary: set 'primary', or list the nodes in 'runs-on'"
+                    )
                     : (
                         "promote",
                         "with 'quorum', this option requires the locations of the data: set 'primary' and 'replicas'"

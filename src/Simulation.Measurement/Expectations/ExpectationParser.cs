@@ -1,5 +1,6 @@
 using Simulation.Kernel.Metrics;
 using Simulation.Kernel.Quantities;
+using Simulation.Language.Problems;
 using Simulation.Measurement.Expressions;
 using Simulation.Measurement.Measuring;
 
@@ -93,7 +94,13 @@ internal static class ExpectationParser
         }
         if (!vocabulary.Workloads.Contains(workload.Text))
         {
-            cursor.ReportName(workload, $"unknown workload '{workload.Text}'", vocabulary.Workloads);
+            cursor.Report(
+                workload,
+                $"unknown workload '{workload.Text}'",
+                Suggestion.DidYouMean(workload.Text, vocabulary.Workloads)
+                    ?? $"name a workload: {string.Join(", ", vocabulary.Workloads)}",
+                ExpressionProblemKind.Name
+            );
         }
         if (cursor.TakeIf("is"))
         {

@@ -1,7 +1,6 @@
 using Simulation.Language.Names;
 using Simulation.Language.Options;
 using Simulation.Language.Problems;
-using Simulation.Language.Products;
 using Simulation.Language.Yaml;
 using static Simulation.Scenarios.Loading.OwnServers;
 

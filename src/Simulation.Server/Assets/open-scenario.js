@@ -49,11 +49,12 @@ export class OpenScenario {
     return labelOf(this.#name);
   }
 
-  /** Opens the scenario that the page's address names, or else the first file. */
+  /** Opens the scenario that the page's address names, or else the first draft or file. */
   openRequested() {
     if (new URLSearchParams(location.search).has("blank"))
       return this.#choose(this.#drafts.add("untitled", ""));
-    const first = this.#offered.find(name => name.endsWith(".yaml")) ?? "hello-partition";
+    const first =
+      this.#drafts.names[0] ?? this.#offered.find(name => name.endsWith(".yaml")) ?? "hello-partition";
     return this.#open(byId("start").dataset.name || first);
   }
 

@@ -119,6 +119,9 @@ async function sendWhatIf(body, { signal, onProgress }) {
 /** @type {Set<string>} The ids of the work whose progress this page shows itself. */
 export const followed = new Set();
 
+/** @type {Set<string>} The ids of the work whose end this page has shown. */
+export const finished = new Set();
+
 /** Starts and stops take turns, because the server joins a request to the same work until that is stopped. */
 let turn = Promise.resolve();
 
@@ -173,7 +176,10 @@ export async function finishWork(id, { signal, onProgress }) {
     try {
       /** @type {WorkDetails} */
       const work = await (await send(`/new/run/${id}`)).json();
-      if (work.exit !== null) return work;
+      if (work.exit !== null) {
+        finished.add(id);
+        return work;
+      }
       percent = work.percent;
       onProgress(percent, work.words);
     } catch (error) {

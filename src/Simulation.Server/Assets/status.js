@@ -1,6 +1,6 @@
 // The bar below the links of every page: the work that the server does, or that the server does not respond.
 
-import { followed, messageOf, send, stopWork } from "./requests.js";
+import { finished, followed, messageOf, send, stopWork } from "./requests.js";
 
 /** @import { Work } from "./requests.js" */
 
@@ -26,6 +26,11 @@ let timer = 0;
 
 poll();
 addEventListener("pageshow", event => event.persisted && poll());
+
+// A page that opens the result of its work leaves before the next poll.
+addEventListener("pagehide", () =>
+  sessionStorage.setItem(SEEN, JSON.stringify([...seen].filter(id => !finished.has(id)))),
+);
 
 /** @param {(status: Status) => void} listener Gets the sweeps and the version of the stored runs. */
 export function onResults(listener) {
@@ -57,9 +62,10 @@ export async function poll() {
 
 /** @param {Work[]} all */
 function show(all) {
-  for (const { id, exit } of all) {
+  for (const { id, exit, play } of all) {
+    const isShown = followed.has(id) || play === location.pathname + location.search;
     if (exit === null) seen.add(id);
-    else if (followed.has(id)) seen.delete(id);
+    else if (isShown) seen.delete(id);
   }
   const kept = all.filter(work => seen.has(work.id));
   sessionStorage.setItem(SEEN, JSON.stringify(kept.map(work => work.id)));

@@ -208,7 +208,7 @@ export function leaderNotes({ before, after }) {
         ),
     );
     return length > 0 && length < runs.length
-      ? [`${fault.node} was a leader at the time of its fault in only ${length} of these ${runs.length} runs`]
+      ? [`${fault.node} was a leader at the time of its fault in ${length} of these ${runs.length} runs`]
       : [];
   });
 }

@@ -27,11 +27,15 @@ internal static class ViewLinks
         Link(RunView.Player, example.Address, current)
         + Link(RunView.Editor, $"/new?name={example.Scenario}", current);
 
-    /// <summary>Returns the HTML that follows a report of any version, whose sandbox loads no style sheet.</summary>
+    /// <summary>Returns the HTML that follows a report of any version.</summary>
     public static string ForStoredReport(StoredReport report, StoredRun run, bool canEdit) =>
+        Floating(Of(report, run, RunView.Report, canEdit));
+
+    /// <summary>Returns Home and other links for the end of a page whose sandbox loads no style sheet.</summary>
+    public static string Floating(string links) =>
         $"<style>{Assets.ReadEmbeddedText("views.css")}</style>\n"
         + "<div class=\"views floating\" role=\"navigation\" aria-label=\"Pages\"><a href=\"/\">Home</a>"
-        + $"{Of(report, run, RunView.Report, canEdit)}</div>\n";
+        + $"{links}</div>\n";
 
     private static string Link(RunView view, string address, RunView current) =>
         view == current

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Routing;
 using Simulation.Reports;
 using Simulation.Server.Answers;
 using Simulation.Server.Lab;
+using Simulation.Server.Runs;
 
 namespace Simulation.Server.Starting;
 
@@ -95,6 +96,6 @@ internal sealed class WorkRoutes(IWorkbench workbench, WorkList list)
         }
 
         SecurityMiddleware.Sandbox(context.Response);
-        return Layout.SendAsync(context, page);
+        return Layout.SendAsync(context, page + ViewLinks.Floating($"<a href=\"{Root}\">Editor</a>"));
     }
 }

@@ -88,6 +88,7 @@ internal static class TraceReader
     /// <summary>Reads the time without parsing the JSON, since it is the last field of each line.</summary>
     private static long ParseTime(ReadOnlySpan<byte> line) => NumberAfter(line, "\"time\":"u8) ?? 0;
 
+    /// <summary>Returns the record of a line.</summary>
     /// <exception cref="InvalidDataException">The line is not a valid record.</exception>
     public static TraceRecord Parse(long index, byte[] line)
     {

@@ -78,14 +78,18 @@ internal static class SweepCauses
         }
 
         text.Raw("</h4>\n");
-        TrialResult cheapest = cause.Cheapest[0];
+
+        // The explanation, the links and the command describe one trial, which is a stored one if possible.
+        TrialResult cheapest = cause
+            .Cheapest.OrderBy(one => string.IsNullOrEmpty(one.RunId) || runs.FindRunById(one.RunId) is null)
+            .First();
         if (!string.IsNullOrEmpty(cheapest.Because))
         {
             text.Element("p", Prose.Sentence(cheapest.Because.ReplaceLineEndings(" ")), "because").Raw("\n");
         }
 
         WriteSeeds(text, cause.Cheapest.Select(trial => trial.Trial), cause.Count, trials, canRun);
-        WriteCounterexample(text, cause, runs);
+        WriteCounterexample(text, cheapest, runs);
         if (trials?.Of(cheapest.Trial) is { } again)
         {
             text.Raw("<p class=\"again\">").Element("code", again.Command, "command").Raw("</p>");
@@ -138,17 +142,13 @@ internal static class SweepCauses
             .Raw("</p>\n");
     }
 
-    private static void WriteCounterexample(HtmlText text, FailureCause cause, RunCatalogue runs)
+    private static void WriteCounterexample(HtmlText text, TrialResult trial, RunCatalogue runs)
     {
-        foreach (TrialResult trial in cause.Cheapest)
+        if (!string.IsNullOrEmpty(trial.RunId) && runs.FindRunById(trial.RunId) is var (report, run))
         {
-            if (!string.IsNullOrEmpty(trial.RunId) && runs.FindRunById(trial.RunId) is var (report, run))
-            {
-                text.Raw($"<p class=\"stored\"><a href=\"/runs/{report.Key}/report\">Counterexample: ")
-                    .Text(run.Label)
-                    .Raw($"</a> <a href=\"/runs/{run.Key}/step#wrong\">Step to the failure</a></p>\n");
-                return;
-            }
+            text.Raw($"<p class=\"stored\"><a href=\"/runs/{report.Key}/report\">Counterexample: ")
+                .Text(run.Label)
+                .Raw($"</a> <a href=\"/runs/{run.Key}/step#wrong\">Step to the failure</a></p>\n");
         }
     }
 }

@@ -241,6 +241,21 @@ public sealed class OwnServersTests
         );
 
     [Fact]
+    public void A_witness_without_a_server_is_refused() =>
+        AssertRefused(
+            """
+            components:
+              web:
+                kind: database
+                servers: {east: 1, west: 1}
+                primary: east
+                replicas: [west]
+                promote: {quorum: [east, west, internet]}
+            """,
+            "the witness in 'internet' has no node"
+        );
+
+    [Fact]
     public void A_router_does_not_split_writes_between_stores() =>
         AssertRefused(
             """

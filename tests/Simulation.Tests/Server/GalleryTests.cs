@@ -3,7 +3,6 @@ using Simulation.Catalogue;
 using Simulation.Cli.Lab;
 using Simulation.Cli.Serving;
 using Simulation.Components;
-using Simulation.Experiments.Invocation;
 using Simulation.Experiments.Lab;
 using Simulation.Reports.Playbacks;
 using Simulation.Scenarios.Loading;
