@@ -45,6 +45,7 @@ internal sealed class ThroughputSearch(LevelSetup setup, LevelRunner runner)
 
     public static SimDuration LatencyMax => 2.Seconds;
 
+    /// <summary>Returns the highest load that the level sustains.</summary>
     /// <param name="estimate">The rate to start from, or null to measure the whole curve.</param>
     /// <param name="addsFaults">Whether to also measure half of the capacity under faults.</param>
     public LevelCapacity Measure(int? estimate, bool addsFaults)

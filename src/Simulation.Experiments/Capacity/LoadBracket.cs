@@ -72,11 +72,7 @@ internal sealed class LoadBracket(double writtenRate)
             from resource in point.Outcome.Resources
             let busy = BottleneckFinder.LimitingUtilization(resource)
             where resource is { Size: > 0, Jobs: > 0 } && busy >= BottleneckFinder.Saturated
-            select point.Requests
-                / point.Outcome.Length.TotalSeconds
-                * resource.StartedJobs
-                / resource.Jobs
-                / busy
+            select point.Requests / point.Outcome.Length.TotalSeconds * resource.StartedShare / busy
         )
             .Append(point.Rate)
             .Min();

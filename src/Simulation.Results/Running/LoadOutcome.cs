@@ -134,8 +134,8 @@ internal sealed record ResourceLoad(
     /// <summary>The number of jobs that it accepted.</summary>
     public long Jobs { get; init; }
 
-    /// <summary>The number of jobs that it started to serve.</summary>
-    public double StartedJobs { get; init; }
+    /// <summary>The jobs that it started to serve, divided by those that arrived.</summary>
+    public double StartedShare { get; init; } = 1;
 
     /// <summary>The jobs that waited for it.</summary>
     public QueueTrend Queue { get; init; }

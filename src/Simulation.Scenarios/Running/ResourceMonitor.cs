@@ -141,6 +141,7 @@ internal sealed class ResourceMonitor
             double available = (_last.At - start).Nanoseconds * resource.Size;
             double busy = _last.Reading.BusyNanoseconds - before.BusyNanoseconds;
             double blocked = _last.Reading.BlockedNanoseconds - before.BlockedNanoseconds;
+            double offered = _last.Reading.Offered - before.Offered;
             double Fraction(double time) => available > 0 ? Math.Clamp(time / available, 0, 1) : 0;
             string? node = (resource.Node ?? resource.Process?.Node)?.Name;
             string location = resource.Location ?? node!;
@@ -152,7 +153,7 @@ internal sealed class ResourceMonitor
                 HottestKeyUtilization =
                     resource.Size == 0 && busy > 0 ? busy / (_last.At - start).Nanoseconds : 0,
                 Jobs = _last.Reading.Jobs - before.Jobs,
-                StartedJobs = _last.Reading.Started - before.Started,
+                StartedShare = offered > 0 ? (_last.Reading.Started - before.Started) / offered : 1,
                 Queue = new QueueTrend(_meanWaiting[0], _meanWaiting[1], _meanWaiting[2]),
                 DelaysWorkers = resource.DelaysWorkers,
                 Tenants = Tenants,

@@ -42,7 +42,7 @@ public sealed class CompletionTests
 
         Assert.NotEmpty(offered);
         Assert.Empty(own.Except(offered));
-        Assert.Empty(offered.Where(key => IsUnknown($"{text}{key}: {{{{}}}}\n", key)));
+        Assert.DoesNotContain(offered, key => IsUnknown($"{text}{key}: {{{{}}}}\n", key));
     }
 
     [SlowFact]
@@ -90,7 +90,7 @@ public sealed class CompletionTests
 
         Assert.True(offered.Length > 4);
         Assert.True(IsUnknown($"{Store}{rest}nonsense\n", "nonsense"));
-        Assert.Empty(offered.Where(word => IsUnknown($"{Store}{rest}{word}\n", word)));
+        Assert.DoesNotContain(offered, word => IsUnknown($"{Store}{rest}{word}\n", word));
     }
 
     private static bool IsUnknown(string text, string word) =>
