@@ -1,7 +1,8 @@
 {
-  const { create, mount, offerFaults, readPlayback, requestedTime } = SimlabPlayer;
+  const { create, followAddress, mount, offerFaults, readPlayback } = SimlabPlayer;
   const section = document.getElementById("play");
   const runs = [...section.querySelectorAll("data")].map(readPlayback);
-  const options = { time: requestedTime(), expectsHarm: true };
-  offerFaults(mount(section.appendChild(create("div", "")), runs, options));
+  const player = mount(section.appendChild(create("div", "")), runs, { expectsHarm: true });
+  offerFaults(player);
+  followAddress(player);
 }

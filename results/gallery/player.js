@@ -2540,7 +2540,7 @@ function badgesView(model, { models }) {
   };
 }
 
-function lanesView(model, { models, lanes, laneWidth, seek }) {
+function lanesView(model, { models, lanes, laneWidth, open }) {
   const index = models.indexOf(model);
   const duration = largest(models.map(one => one.run.duration));
   const element = create("div", "player-lanes");
@@ -2559,7 +2559,7 @@ function lanesView(model, { models, lanes, laneWidth, seek }) {
   const scrub = event => {
     const box = element.getBoundingClientRect();
     if (event.type === "click" || event.buttons === 1)
-      seek((duration * (event.clientX - box.left)) / box.width);
+      open({ time: Math.round((duration * (event.clientX - box.left)) / box.width), run: model.run.id });
   };
   element.addEventListener("click", scrub);
   element.addEventListener("mousemove", scrub);
@@ -2572,7 +2572,7 @@ function lanesView(model, { models, lanes, laneWidth, seek }) {
   };
 }
 
-function storyView({ run }, { seek }) {
+function storyView({ run }, { open }) {
   const items = run.story.map(([time, tone, text, similar]) => {
     const sentence = create(
       "span",
@@ -2584,7 +2584,7 @@ function storyView({ run }, { seek }) {
     return create(
       "li",
       `is-${tone}`,
-      createButton("", () => seek(time), create("time", "", formatTime(time)), sentence),
+      createButton("", () => open({ time, run: run.id }), create("time", "", formatTime(time)), sentence),
     );
   });
   const element = create("ol", "player-story", ...items);
@@ -2625,12 +2625,12 @@ function createTotals({ run }, { models }) {
   return create("div", "player-totals", create("h4", "", `Whole run, seed ${run.seed}`), ...totals);
 }
 
-function createReasons({ run }, { seek }) {
+function createReasons({ run }, { open }) {
   const [finding, ...findings] = run.findings.map(({ verdict, text, time }) => {
     const parts = [create("b", verdict === "Failed" ? "bad" : "doubtful", verdict), `: ${text}`];
     return time === null
       ? create("div", "player-finding", ...parts)
-      : createButton("player-finding", () => seek(time), ...parts);
+      : createButton("player-finding", () => open({ time, run: run.id }), ...parts);
   });
   const [main, ...details] = run.reasons ?? [run.why];
   const rest = [...(details.length > 0 ? [create("p", "", details.join(" "))] : []), ...findings];
@@ -2809,7 +2809,7 @@ const { rect, tag, text, tooltip, widthOf } = modules["player/svg.js"];
 
 
 const TRACK_HEIGHT = 14;
-const TRACKS_MAX = 3;
+const TRACKS_MAX = 6;
 
 function drawFaultMarks(runs, width) {
   const duration = largest(runs.map(run => run.duration));
@@ -2821,38 +2821,36 @@ function drawFaultMarks(runs, width) {
     return count > 1 ? { ...same[0], id: `${count} × ${same[0].kind}` } : same[0];
   });
   const ends = [0];
-  const marks = sortBy(faults, fault => fault.start).map(({ id, kind, start, end }, index, all) => {
+  const marks = sortBy(faults, fault => fault.start).map(({ id, kind, start, end }) => {
     const [left, right] = [start, end ?? duration].map(time => (width * time) / duration);
     const name = id.includes(kind) ? id : `${id}: ${kind}`;
-    const free = [...ends, 0].slice(0, TRACKS_MAX).findIndex(taken => taken <= left);
+    const label = runs.some(run => run.faults.some(other => other.id === id && other.start < start))
+      ? ""
+      : name;
+
+    // A label that would leave the axis ends with it.
+    const labelLeft = Math.max(0, Math.min(left + 5, width - widthOf(label, 10)));
+    const free = [...ends, 0].slice(0, TRACKS_MAX).findIndex(taken => taken <= Math.min(left, labelLeft));
     const track = free < 0 ? ends.indexOf(Math.min(...ends)) : free;
-    const isFirst = all.findIndex(other => other.id === id) === index;
-    ends[track] = Math.max(right, isFirst ? left + widthOf(name, 10) + 8 : left);
-    return {
-      left,
-      right,
-      track,
-      names: isFirst ? [name, kind] : [],
-      title: `${name} at ${formatTime(start)}`,
-    };
+    const shown = free < 0 ? "" : label;
+    ends[track] = Math.max(ends[track] ?? 0, right, shown ? labelLeft + widthOf(shown, 10) + 3 : 0);
+    return { left, right, track, labelLeft, label: shown, title: `${name} at ${formatTime(start)}` };
   });
   const height = ends.length * TRACK_HEIGHT;
-  const bars = marks.map(({ left, right, track, names, title }, index) => {
-    const space = (marks.find((other, at) => at > index && other.track === track)?.left ?? width) - left - 6;
+  const bars = marks.map(({ left, right, track, labelLeft, label, title }) => {
     const box = {
       x: left,
       y: height - (track + 1) * TRACK_HEIGHT,
       width: Math.max(2, right - left),
       height: TRACK_HEIGHT - 1,
     };
-    const name = names.find(one => widthOf(one, 10) <= space) ?? "";
     return tag(
       "g",
       {},
       tooltip(title),
       rect(box, 2, "span"),
       rect({ ...box, width: 2 }, 0, "area bad"),
-      text(left + 5, box.y + 10, name, "remark bad"),
+      text(labelLeft, box.y + 10, label, "remark bad"),
     );
   });
   return { svg: bars.join(""), height };
@@ -3012,12 +3010,13 @@ class Player {
   #width = 0;
   #legend = createLegend();
   #page;
+  #opened = {};
   #cards = [];
   #timeListeners = [];
   #pickListeners = [];
   #cardListener = () => {};
 
-  constructor(element, cards, { time, expectsHarm = false, hasTable = false } = {}) {
+  constructor(element, cards, { expectsHarm = false, hasTable = false } = {}) {
     this.#page = { expectsHarm, hasTable };
     element.classList.add("player");
     element.tabIndex = -1;
@@ -3031,7 +3030,7 @@ class Player {
     );
     element.onkeydown = event => this.#transport.handleKey(event);
     this.show(cards);
-    if (this.shown.length > 0) this.seek(time ?? openingTime(this.shown));
+    if (this.shown.length > 0) this.seek(openingTime(this.shown));
     new ResizeObserver(() =>
       requestAnimationFrame(() => this.#grid.clientWidth !== this.#width && this.#draw()),
     ).observe(this.#grid);
@@ -3039,6 +3038,15 @@ class Player {
 
   get time() {
     return this.#transport.time;
+  }
+
+  get moment() {
+    const runs = this.shown;
+    const { time, run, about } = this.#opened;
+    const isShown = runs.some(one => one.id === run);
+    if (time !== undefined && Math.ceil(time) === this.time && isShown) return this.#opened;
+    const failed = runs.find(one => one.findings.some(finding => finding.verdict === "Failed"));
+    return { time: this.time, run: isShown ? run : (failed ?? runs[0])?.id, about };
   }
 
   get shown() {
@@ -3062,6 +3070,14 @@ class Player {
 
   reveal(id) {
     this.#chooser.reveal(id);
+  }
+
+  open(moment) {
+    if (moment.time === undefined && moment.run === undefined) return;
+    this.pause();
+    this.reveal(moment.run ?? "");
+    this.#opened = { ...moment, run: moment.run ?? this.moment.run };
+    this.seek(Math.ceil(moment.time ?? this.time));
   }
 
   seek(time) {
@@ -3126,7 +3142,7 @@ class Player {
       lanes: lanes.filter(lane => lane.isMain || this.#showsAllLanes),
       stageWidth: isWide ? 0.54 * width : width,
       laneWidth: isWide ? 0.38 * width : width,
-      seek: this.seek.bind(this),
+      open: this.open.bind(this),
       ...this.#page,
     };
     this.#cards = entries.map(({ model, heading, isBranch }) =>
@@ -3162,25 +3178,70 @@ class Player {
 return { Player };
 })();
 modules["player/view-links.js"] = (() => {
-// Carries the cursor's time between the pages of `simlab serve`, as `#t=MILLISECONDS`.
+// The address of a moment, which all views of a run share: `#t=14193.176721&run=7f3c91&event=812&about=k3`.
 
-function requestedTime() {
-  const digits = /^#t=(\d+)$/.exec(location.hash)?.[1];
-  return digits === undefined ? undefined : Number(digits);
+
+
+const ADDRESS_DELAY_MS = 150;
+
+function requestedMoment(hash = location.hash) {
+  const parts = new URLSearchParams(hash.slice(1));
+  const numberAt = key => (/^\d+(\.\d+)?$/.test(parts.get(key) ?? "") ? Number(parts.get(key)) : undefined);
+  return {
+    time: numberAt("t"),
+    run: parts.get("run") ?? undefined,
+    event: numberAt("event"),
+    about: parts.get("about") ?? undefined,
+  };
 }
 
-function shareTime(currentTime) {
+function hashOf({ time, run, event, about }) {
+  const parts = Object.entries({ t: time?.toFixed(6).replace(/\.?0+$/, ""), run, event, about })
+    .filter(([, value]) => value !== undefined && value !== "")
+    .map(([key, value]) => [key, String(value)]);
+  return parts.length > 0 ? `#${new URLSearchParams(parts)}` : "";
+}
+
+function shareMoment(current) {
+  let timer = 0;
+  const remember = () => {
+    clearTimeout(timer);
+    history.replaceState(history.state, "", location.href.split("#")[0] + hashOf(current()));
+  };
+
   // A link can also be copied or opened in a new tab, which no click announces.
   for (const type of ["click", "pointerdown", "focusin"]) {
     document.addEventListener(type, ({ target }) => {
-      const time = currentTime();
-      if (target instanceof HTMLAnchorElement && target.dataset.view && time !== undefined) {
-        target.hash = `t=${Math.round(time)}`;
-      }
+      if (!(target instanceof HTMLAnchorElement) || !target.dataset.view) return;
+      const moment = current();
+      const address = new URL(target.href);
+
+      // The server never sees the hash, and a report has all runs.
+      if (moment.run && target.dataset.view !== "Report") address.searchParams.set("run", moment.run);
+      address.hash = hashOf(moment);
+      target.href = address.href;
+      if (type === "click") remember();
     });
   }
+  return () => {
+    clearTimeout(timer);
+    timer = setTimeout(remember, ADDRESS_DELAY_MS);
+  };
 }
-return { requestedTime, shareTime };
+
+function followAddress(player) {
+  player.open(requestedMoment());
+  const onChange = shareMoment(() => player.moment);
+  let shown = hashOf(player.moment);
+  player.onTime(() => {
+    // A card that is only redrawn must not replace a link to a section of the page.
+    if (hashOf(player.moment) === shown) return;
+    shown = hashOf(player.moment);
+    onChange();
+  });
+  addEventListener("hashchange", () => player.open(requestedMoment()));
+}
+return { requestedMoment, hashOf, shareMoment, followAddress };
 })();
 modules["player/what-if-faults.js"] = (() => {
 // The faults that the what-if menu offers for each thing on the stage. Resharding is left out, because it
@@ -3502,7 +3563,9 @@ function explainYaml(fault) {
 }
 
 function show(menu, anchor, content) {
-  menu.replaceChildren(...content);
+  const close = createButton("what-if-close", () => menu.hidePopover(), "×");
+  close.ariaLabel = "Close the menu";
+  menu.replaceChildren(close, ...content);
   menu.togglePopover(true);
   const { clientWidth } = document.documentElement;
   const fitsRight = anchor.right + menu.offsetWidth + 2 * MARGIN <= clientWidth;
@@ -3520,12 +3583,12 @@ return { offerFaults };
 modules["player/index.js"] = (() => {
 // Defines the global object SimlabPlayer, through which pages use the player.
 
-const { create, createButton, readPlayback } = modules["player/dom.js"];
+const { create, createButton, readPlayback, setText } = modules["player/dom.js"];
 const { formatQuantity, formatTime } = modules["player/format.js"];
 const { sum } = modules["player/lists.js"];
 const { Player } = modules["player/player.js"];
 const { still } = modules["player/stage.js"];
-const { requestedTime, shareTime } = modules["player/view-links.js"];
+const { followAddress, hashOf, requestedMoment, shareMoment } = modules["player/view-links.js"];
 const { offerFaults } = modules["player/what-if-menu.js"];
 
 
@@ -3544,9 +3607,12 @@ const SimlabPlayer = {
   create,
   createButton,
   readPlayback,
+  setText,
   offerFaults,
-  requestedTime,
-  shareTime,
+  followAddress,
+  hashOf,
+  requestedMoment,
+  shareMoment,
 };
 
 customElements.define("simlab-stage", StageElement);
