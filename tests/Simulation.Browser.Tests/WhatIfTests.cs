@@ -85,6 +85,7 @@ public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
         await Button(page, "Undo").ClickAsync();
         await Expect(designs).ToHaveCountAsync(0);
         await Button(page, "Undo").ClickAsync();
+        await Expect(faults).ToHaveCountAsync(1);
         await page.ReloadAsync();
         await Expect(faults).ToHaveCountAsync(1);
 
@@ -296,7 +297,7 @@ public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
     }
 
     [SlowFact]
-    public async Task The_table_counts_the_failed_requests_of_the_run_and_an_example_loses_its_expectations()
+    public async Task The_table_counts_the_failed_requests_of_the_run_and_an_example_loses_its_expected_harm()
     {
         await using ServingProcess lab = new();
         await lab.ServeAsync();
@@ -310,10 +311,9 @@ public sealed class WhatIfTests(Browser browser) : IClassFixture<Browser>
         await Expect(Link(page, "Download")).ToBeVisibleAsync(new() { Timeout = 120_000 });
         IDownload download = await page.RunAndWaitForDownloadAsync(() => Link(page, "Download").ClickAsync());
         await download.SaveAsAsync(Path.Combine(lab.Folder, "what-if.yaml"));
-        Assert.DoesNotContain(
-            "expect:",
-            await File.ReadAllTextAsync(Path.Combine(lab.Folder, "what-if.yaml"), Cancel)
-        );
+        string scenario = await File.ReadAllTextAsync(Path.Combine(lab.Folder, "what-if.yaml"), Cancel);
+        Assert.DoesNotContain("lost_writes > 0", scenario);
+        Assert.Contains("availability >= 99%", scenario);
         Assert.Equal(0, await lab.SimlabAsync("run", "what-if.yaml", "-v"));
         int failed = Regex
             .Match(lab.Output, @"Failed requests .*\n(?: +\S.*? +([\d,]+)\n)+")

@@ -68,8 +68,18 @@ internal sealed class WhatIfScenario
         ulong seed = SeedOf(request) ?? cell.Seed;
         if (request.IsExample && sets.Length + request.Faults.Count > 0)
         {
-            written = written with { Root = WithoutExpectedHarm(written.Root) };
-            _warnings.Add("a changed example has no expectations, so only the table shows the outcome");
+            YamlNode[] kept = sets.Length == 0 ? [.. LimitsOf(cell, written.Root)] : [];
+            YamlMap bare = WithoutExpectedHarm(written.Root);
+            written = written with
+            {
+                Root = kept is []
+                    ? bare
+                    : new ScenarioDocument(bare).With("expect", new YamlList(bare.Span, kept)).Root,
+            };
+            if (kept is [])
+            {
+                _warnings.Add("a changed example has no expectations, so only the table shows the outcome");
+            }
         }
 
         written = sets.Length == 0 ? written : ApplySets(written, seed, sets, request);
@@ -190,6 +200,17 @@ internal sealed class WhatIfScenario
                 (document, index) => document.With($"check.{index}.severity", "warn")
             )
             .Root;
+
+    /// <summary>Returns the expectations that only a worse outcome can fail.</summary>
+    private static IEnumerable<YamlNode> LimitsOf(ScenarioCell cell, YamlMap root) =>
+        from item in (root["expect"] as YamlList)?.Items.OfType<YamlMap>() ?? []
+        let own = cell.Expectations.Where(one => one.Line == item["that"]!.Span.Line).ToArray()
+        where
+            own is not []
+            && !own.Any(one =>
+                Claims.Of(one.Expectation).RequiresHarm || Claims.DemandsWrongData(cell, one.Expectation)
+            )
+        select item;
 
     private static IEnumerable<(string Path, SourceSpan Span)> UnusedKeysOf(LoadedScenario loaded) =>
         KeysIn(loaded.Runs[0].Scenario!.Stages!.Source, "")
