@@ -37,12 +37,8 @@ public sealed class Browser : IAsyncLifetime
         // Use a long timeout so that a busy machine does not fail a test.
         Assertions.SetDefaultExpectTimeout((float)WaitLimit.TotalMilliseconds);
         _playwright = await Playwright.CreateAsync();
-        _browser = await (
-            Environment.GetEnvironmentVariable("SIMLAB_FIREFOX") is { } firefox
-                ? _playwright.Firefox.LaunchAsync(new() { ExecutablePath = firefox, Channel = "moz-firefox" })
-                : _playwright.Chromium.LaunchAsync(
-                    new() { ExecutablePath = program, Args = ["--no-sandbox"] }
-                )
+        _browser = await _playwright.Chromium.LaunchAsync(
+            new() { ExecutablePath = program, Args = ["--no-sandbox"] }
         );
     }
 
