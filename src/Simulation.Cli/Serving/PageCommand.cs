@@ -21,13 +21,13 @@ internal sealed partial class PageCommand(string root, bool allowsScripts)
     public async Task<FinishedRun> RunAsync(
         string text,
         string[] options,
-        Action<RunProgress> told,
+        Action<RunProgress> onProgress,
         CancellationToken cancel
     )
     {
         try
         {
-            return await ExecuteAsync("run", ["--out", root, .. options], text, told, cancel)
+            return await ExecuteAsync("run", ["--out", root, .. options], text, onProgress, cancel)
                 .ConfigureAwait(false);
         }
         catch (OperationCanceledException)
@@ -40,7 +40,7 @@ internal sealed partial class PageCommand(string root, bool allowsScripts)
     /// <summary>Builds the table of a scenario's designs, and stores nothing.</summary>
     public async Task<FinishedRun> TabulateAsync(
         string text,
-        Action<RunProgress> told,
+        Action<RunProgress> onProgress,
         CancellationToken cancel
     )
     {
@@ -48,7 +48,7 @@ internal sealed partial class PageCommand(string root, bool allowsScripts)
         try
         {
             string page = Path.Combine(folder.FullName, "table.html");
-            FinishedRun run = await ExecuteAsync("compare", ["--html", page], text, told, cancel)
+            FinishedRun run = await ExecuteAsync("compare", ["--html", page], text, onProgress, cancel)
                 .ConfigureAwait(false);
             return File.Exists(page)
                 ? run with
@@ -68,7 +68,7 @@ internal sealed partial class PageCommand(string root, bool allowsScripts)
         string command,
         string[] options,
         string text,
-        Action<RunProgress> told,
+        Action<RunProgress> onProgress,
         CancellationToken cancel
     )
     {
@@ -80,7 +80,7 @@ internal sealed partial class PageCommand(string root, bool allowsScripts)
         );
         start.Environment[Shell.ProgressVariable] = "always";
         StringBuilder errors = new();
-        using ChildProcess process = new(start, line => HandleLine(line, errors, told));
+        using ChildProcess process = new(start, line => HandleLine(line, errors, onProgress));
         await SendAsync(process.Input, text, cancel).ConfigureAwait(false);
         (int exit, string report) = await process.FinishAsync(cancel).ConfigureAwait(false);
         string output = errors + report;

@@ -146,25 +146,32 @@ internal sealed class Workbench(
     }
 
     /// <inheritdoc/>
-    public async Task<FinishedRun> RunAsync(string text, Action<RunProgress> told, CancellationToken cancel)
+    public async Task<FinishedRun> RunAsync(
+        string text,
+        Action<RunProgress> onProgress,
+        CancellationToken cancel
+    )
     {
         IReadOnlyList<ScenarioProblem> problems = MayBeAnswer(text)
             ? await CheckAsync(text, cancel).ConfigureAwait(false)
             : [];
         return problems.Any(one => one.BreaksRule)
             ? Refuse(problems.Where(one => !one.IsWarning))
-            : await _command.RunAsync(text, [], told, cancel).ConfigureAwait(false);
+            : await _command.RunAsync(text, [], onProgress, cancel).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
-    public Task<FinishedRun> TabulateAsync(string text, Action<RunProgress> told, CancellationToken cancel) =>
-        _command.TabulateAsync(text, told, cancel);
+    public Task<FinishedRun> TabulateAsync(
+        string text,
+        Action<RunProgress> onProgress,
+        CancellationToken cancel
+    ) => _command.TabulateAsync(text, onProgress, cancel);
 
     /// <inheritdoc/>
     public async Task<FinishedRun> RunTrialAsync(
         string brief,
         int trial,
-        Action<RunProgress> told,
+        Action<RunProgress> onProgress,
         CancellationToken cancel
     )
     {
@@ -173,7 +180,7 @@ internal sealed class Workbench(
             : await validator.SendAsync(new(null, brief) { Trial = trial }, cancel).ConfigureAwait(false);
         string[] seed = ["--seed", $"{SweepBrief.ReadOfAnyVersion(brief)!.SeedOf(trial)}"];
         return reply.Scenario is { } text
-            ? await _command.RunAsync(text, seed, told, cancel).ConfigureAwait(false)
+            ? await _command.RunAsync(text, seed, onProgress, cancel).ConfigureAwait(false)
             : Refuse(reply.Problems);
     }
 

@@ -100,7 +100,9 @@ internal sealed class TokenCursor(string text)
     /// <summary>Reports a metric that does not exist.</summary>
     public void ReportUnknownMetric(ExpressionToken token, IEnumerable<string> candidates)
     {
-        string suggestion = Suggestion.OrList(token.Text, candidates, "metrics");
+        string[] names = [.. candidates];
+        string suggestion = Suggestion.DidYouMean(token.Text, names)
+            ?? Suggestion.OrList(token.Text, names, "metrics");
         Report(token, $"unknown metric '{token.Text}'", suggestion, ExpressionProblemKind.Name);
         _problems[^1] = _problems[^1] with { IsUnknownMetric = true };
     }

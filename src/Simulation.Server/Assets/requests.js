@@ -169,7 +169,7 @@ const release = async (id, signal) => (signal.reason === LEAVE ? followed.delete
  * @returns {Promise<WorkDetails>}
  */
 export async function finishWork(id, { signal, onProgress }) {
-  // If the server cannot be told, the bar of every page still offers to stop the work.
+  // If the server does not respond, the bar of every page still offers to stop the work.
   signal.addEventListener("abort", () => inTurn(() => release(id, signal)).catch(() => followed.delete(id)));
   for (let percent = 0; signal.reason !== LEAVE; await new Promise(resolve => setTimeout(resolve, POLL_MS))) {
     followed.add(id);

@@ -33,18 +33,18 @@ internal interface IWorkbench
 
     /// <summary>Runs a scenario and stores its report, as <c>simlab run</c> does.</summary>
     /// <param name="text">The scenario text.</param>
-    /// <param name="told">Receives progress updates.</param>
+    /// <param name="onProgress">Receives progress updates.</param>
     /// <param name="cancel">Stops the run without storing anything.</param>
-    Task<FinishedRun> RunAsync(string text, Action<RunProgress> told, CancellationToken cancel);
+    Task<FinishedRun> RunAsync(string text, Action<RunProgress> onProgress, CancellationToken cancel);
 
     /// <summary>Builds the page of <c>simlab compare</c>. The parameters are those of <see cref="RunAsync"/>.</summary>
-    Task<FinishedRun> TabulateAsync(string text, Action<RunProgress> told, CancellationToken cancel);
+    Task<FinishedRun> TabulateAsync(string text, Action<RunProgress> onProgress, CancellationToken cancel);
 
     /// <summary>Runs and stores one trial of a sweep, given the sweep's stored specification.</summary>
     Task<FinishedRun> RunTrialAsync(
         string brief,
         int trial,
-        Action<RunProgress> told,
+        Action<RunProgress> onProgress,
         CancellationToken cancel
     );
 

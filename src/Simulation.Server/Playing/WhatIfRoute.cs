@@ -68,7 +68,7 @@ internal sealed class WhatIfRoute(
 
     private Task SearchAsync(HttpContext context, Request request)
     {
-        async Task<FinishedRun> RunAsync(Action<RunProgress> told, CancellationToken cancel)
+        async Task<FinishedRun> RunAsync(Action<RunProgress> onProgress, CancellationToken cancel)
         {
             Rerun found = await workbench
                 .RerunAsync(
@@ -76,7 +76,7 @@ internal sealed class WhatIfRoute(
                     {
                         Action = RerunAction.Vary,
                     },
-                    percent => told(new(percent, "trying other settings")),
+                    percent => onProgress(new(percent, "trying other settings")),
                     cancel
                 )
                 .ConfigureAwait(false);

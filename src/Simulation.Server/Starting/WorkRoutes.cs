@@ -50,7 +50,7 @@ internal sealed class WorkRoutes(IWorkbench workbench, WorkList list)
                     ? new WorkOrder(
                         $"the {noun} of {name[..Math.Min(name.Length, NameLengthMax)]}",
                         $"{noun} {text}",
-                        (told, cancel) => run(text, told, cancel)
+                        (report, cancel) => run(text, report, cancel)
                     )
                     : null;
             })

@@ -60,7 +60,8 @@ internal sealed class SweepRoutes(
                 new(
                     $"the run of {sweep.Name} with seed {found.Seed}",
                     $"trial {id} {trial}",
-                    (told, cancel) => options.OpenWorkbench!.RunTrialAsync(sweep.Brief, trial, told, cancel)
+                    (onProgress, cancel) =>
+                        options.OpenWorkbench!.RunTrialAsync(sweep.Brief, trial, onProgress, cancel)
                 )
             )
             : JsonResponse.SendProblemAsync(

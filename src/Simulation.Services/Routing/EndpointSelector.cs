@@ -52,11 +52,13 @@ internal sealed class EndpointSelector(
             RoutingStrategy.Geo => PickNearest(client),
         };
 
-    /// <summary>Returns the healthy endpoints, or all endpoints if none is healthy.</summary>
-    private IReadOnlyList<Endpoint> GetCandidates()
+    /// <summary>Returns the healthy endpoints, or if there is none, all that have a replica.</summary>
+    private Endpoint[] GetCandidates()
     {
         Endpoint[] healthy = [.. endpoints.Where(endpoint => endpoint.IsHealthy)];
-        return healthy.Length > 0 ? healthy : endpoints;
+        return healthy.Length > 0
+            ? healthy
+            : Array.FindAll(endpoints, endpoint => endpoint.Replicas.Count > 0);
     }
 
     private Endpoint PickNearest(ProcessRef client) =>
@@ -65,7 +67,7 @@ internal sealed class EndpointSelector(
 
     private Endpoint PickWeighted(int client)
     {
-        IReadOnlyList<Endpoint> candidates = GetCandidates();
+        Endpoint[] candidates = GetCandidates();
         long[] weights = [.. candidates.Select(endpoint => endpoint.EffectiveWeight(options.BrownOut))];
         long all = weights.Sum();
         if (all == 0)

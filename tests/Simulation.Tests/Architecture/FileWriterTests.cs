@@ -25,6 +25,7 @@ public sealed partial class FileWriterTests
         "Simulation.Applications/Servers/Native/",
         "Simulation.Applications/Servers/ServerDisk.cs",
         "Simulation.Applications/Storage/NodeFolders.cs",
+        "Simulation.Campaigns/Storage/CampaignLock.cs",
         "Simulation.Campaigns/Storage/SqliteStore.cs",
         "Simulation.Cli/Benchmarks/ProcessBenchmarks.cs",
         "Simulation.Cli/Commands/ExportCommand.cs",

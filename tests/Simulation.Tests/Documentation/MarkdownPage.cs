@@ -56,7 +56,10 @@ internal sealed partial class MarkdownPage(string file)
             .Split(Fence + "yaml\n")
             .Skip(1)
             .Select(rest => rest.Split(Fence)[0])
-            .Where(block => block.StartsWith("scenario: v1\n", StringComparison.Ordinal));
+            .Where(block =>
+                block.StartsWith("scenario: v1\n", StringComparison.Ordinal)
+                || block.StartsWith("name: ", StringComparison.Ordinal)
+            );
 
     /// <summary>The cells of each row of each table, including the header row.</summary>
     public IEnumerable<string[][]> Tables =>

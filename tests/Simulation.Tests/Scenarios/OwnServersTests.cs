@@ -256,6 +256,19 @@ public sealed class OwnServersTests
         );
 
     [Fact]
+    public void A_router_never_answers_with_a_site_that_has_no_server() =>
+        AssertHolds(
+            Sites
+                + """
+                components:
+                  web: {kind: traffic-router, target: db, strategy: latency, order: [west, east], dns-ttl: 1s, health: {every: 1s, timeout: 500ms}}
+                  db: {product: rds-multi-az, kind: kv-store, runs-on: [east]}
+                faults: {at: 2s, inject: region-outage, region: east}
+                expect: availability < 30%
+                """
+        );
+
+    [Fact]
     public void A_router_does_not_split_writes_between_stores() =>
         AssertRefused(
             """

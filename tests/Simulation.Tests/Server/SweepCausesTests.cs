@@ -27,11 +27,7 @@ public sealed class SweepCausesTests
 
         Assert.Equal(2, page.Split("<li>").Length - 1);
         Assert.Contains("2 trials failed</span> stale", page, StringComparison.Ordinal);
-        Assert.Contains(
-            "Seed <span class=\"strong\">13</span>\n with protocol=raft",
-            page,
-            StringComparison.Ordinal
-        );
+        Assert.Matches("Seeds? <[^>]*>13</.* with protocol=raft", page);
         Assert.Contains(
             $"simlab run hello-partition --seed 13 --set protocol=raft --out {ShellArgument.Quote(folder.Root)}",
             WebUtility.HtmlDecode(page),

@@ -265,20 +265,20 @@ public sealed class WorkbenchTests
 
         public Task<FinishedRun> TabulateAsync(
             string text,
-            Action<RunProgress> told,
+            Action<RunProgress> onProgress,
             CancellationToken cancel
-        ) => RunAsync(text, told, cancel);
+        ) => RunAsync(text, onProgress, cancel);
 
         public Task<FinishedRun> RunTrialAsync(
             string brief,
             int trial,
-            Action<RunProgress> told,
+            Action<RunProgress> onProgress,
             CancellationToken cancel
-        ) => RunAsync(brief, told, cancel);
+        ) => RunAsync(brief, onProgress, cancel);
 
         public async Task<FinishedRun> RunAsync(
             string text,
-            Action<RunProgress> told,
+            Action<RunProgress> onProgress,
             CancellationToken cancel
         )
         {

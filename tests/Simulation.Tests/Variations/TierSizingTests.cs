@@ -319,9 +319,9 @@ public sealed class TierSizingTests
         string screen = InProcessCli.Run(TwoServices, "vary", "-", "--survive", "zone", "--jobs", "1").Output;
 
         Assert.Matches(@"Load .*a rate of 2/s", screen);
-        Assert.Matches(@"(?m)^ +app +1 +- +1 +2 +\$292", screen);
+        Assert.Matches(@"(?m)^ +app +1 +1 +2 +\$292", screen);
         Assert.Matches(
-            @"(?s)zone eu/a .*zone eu/b .*zone eu/c .*On shared nodes: 2 nodes.*Why not smaller",
+            @"(?s)zone eu/a .*zone eu/b .*node web-1 .*On shared nodes: 2 nodes.*Why not smaller",
             screen
         );
     }

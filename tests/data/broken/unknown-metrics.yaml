@@ -47,4 +47,4 @@ expect:
   - that: history(shoppers) is linearizable
   - that: lost_wirtes == 0
   - that: p99(latancy) < 50ms
-  - that: p98(latency) < 50ms
+  - that: maen(latency) < 50ms

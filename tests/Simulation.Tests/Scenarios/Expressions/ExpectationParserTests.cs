@@ -128,7 +128,7 @@ public sealed class ExpectationParserTests
         "unknown metric 'availabilty'",
         "did you mean 'availability'?"
     )]
-    [InlineData("p98(latency) < 1s", 0, 3, "unknown aggregate 'p98'", "did you mean 'p90'?")]
+    [InlineData("maen(latency) < 1s", 0, 4, "unknown aggregate 'maen'", "did you mean 'mean'?")]
     [InlineData(
         "availability(regoin=us) < 1%",
         13,

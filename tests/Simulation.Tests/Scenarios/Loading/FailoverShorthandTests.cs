@@ -10,20 +10,19 @@ public sealed class FailoverShorthandTests
 
     private static readonly string[] TwoTiers = ["product: aurora-global", "product: cosmos-db"];
 
+    /// <summary>With standbys at home and elsewhere, they refuse a decision as ambiguous.</summary>
     private static readonly string[] WithoutRemoteStandbys =
     [
-        "product: rds-multi-az-cluster",
         "product: aurora",
         "product: mongodb, shards: 2",
         "product: redis-cluster",
-        "kind: database, replication: {mode: async}",
     ];
 
     public static TheoryData<string> Stores =>
         [
             "product: patroni",
             "product: rds-multi-az",
-            "product: rds-multi-az-cluster",
+            "product: rds-multi-az-cluster, servers: {West Europe: 3, us: 1}",
             "product: aurora",
             "product: mysql-orchestrator",
             "product: vitess",
@@ -48,7 +47,8 @@ public sealed class FailoverShorthandTests
             (
                 Operator,
                 hasTwoTiers ? "regions: {decision: 15s, takes: 10s}"
-                : !WithoutRemoteStandbys.Contains(store) ? "remote: {at: us, decision: 15s, takes: 10s}"
+                : store.Contains("product") || store.Contains("failover")
+                    ? "remote: {at: us, decision: 15s, takes: 10s}"
                 : "promotion: {operator: true, decision: 15s, takes: 10s}"
             ),
             (
@@ -58,11 +58,13 @@ public sealed class FailoverShorthandTests
             ("promote: {takes: 3s}", hasTwoTiers ? "regions: {takes: 3s}" : "promotion: {takes: 3s}"),
         ];
 
-        Assert.All(spellings, pair =>
-            Assert.Equal(
-                Run($"{store}, primary-backup: {{primary: West Europe, {pair.Long}}}").Fingerprint,
-                Run($"{store}, primary: West Europe, {pair.Short}").Fingerprint
-            )
+        Assert.All(
+            spellings.Where(pair => pair.Short != Operator || !WithoutRemoteStandbys.Contains(store)),
+            pair =>
+                Assert.Equal(
+                    Run($"{store}, primary-backup: {{primary: West Europe, {pair.Long}}}").Fingerprint,
+                    Run($"{store}, primary: West Europe, {pair.Short}").Fingerprint
+                )
         );
     }
 
@@ -85,6 +87,12 @@ public sealed class FailoverShorthandTests
         );
 
     [Theory]
+    [InlineData($"product: aurora, primary: West Europe, {Operator}", "may describe every failover")]
+    [InlineData($"product: redis-cluster, primary: West Europe, {Operator}", "may describe every failover")]
+    [InlineData(
+        $"product: mongodb, shards: 2, primary: West Europe, {Operator}",
+        "may describe every failover"
+    )]
     [InlineData($"product: etcd, {Operator}", "requires a primary with standbys")]
     [InlineData("product: cassandra, replication_factor: 2, primary: us", "requires a primary with standbys")]
     [InlineData("product: etcd, primary: us", "requires a primary with standbys")]

@@ -69,7 +69,7 @@ internal sealed record DataStack
         {
             Seed = seed,
             Engine = engine,
-            Clouds = clouds,
+            Clouds = engine.IsRegional ? 1 : clouds,
             NodesPerSite = 2 + random.NextBelow(2),
             Shards = isSharded ? 1 + random.NextBelow(4) : 0,
             Routing = Routings[seed % Routings.Length],

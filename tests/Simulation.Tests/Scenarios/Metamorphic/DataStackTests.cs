@@ -57,7 +57,7 @@ public sealed class DataStackTests
     public void A_stack_recovers_alike_from_the_loss_of_any_one_of_three_clouds() =>
         ForStacks(firstSeed: 208, stack =>
         {
-            if (stack.Engine.Copies < 3)
+            if (stack.Engine.IsRegional)
             {
                 return;
             }

@@ -28,6 +28,9 @@ internal sealed record StorageEngine(string Key, string Value)
     /// <summary>The number of replicas of each shard.</summary>
     public int Copies => Value == "rds-multi-az" ? 2 : 3;
 
+    /// <summary>Whether the product keeps its failover within one region.</summary>
+    public bool IsRegional => Value is "rds-multi-az" or "rds-multi-az-cluster";
+
     /// <summary>Whether every replica accepts writes on its own.</summary>
     public bool IsLeaderless => Value is "causal" or "session" or "eventual";
 
