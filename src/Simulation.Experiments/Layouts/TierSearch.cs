@@ -30,6 +30,9 @@ internal sealed class TierSearch(
     /// <summary>The tiers whose growth has not helped.</summary>
     private readonly HashSet<Tier> _exhausted = [];
 
+    /// <summary>The tiers whose callers leave servers idle. More servers can then be worse.</summary>
+    private readonly HashSet<Tier> _uneven = [];
+
     /// <summary>The first layout with a caveat, if it precedes the first without one, and that one.</summary>
     public List<Survivor> Survivors { get; } = [];
 
@@ -158,6 +161,11 @@ internal sealed class TierSearch(
         if (busy is { IsSaturated: true } && !(Limit?.Proposal.Size > proposal.Size))
         {
             Limit = new(busy, proposal, rejection);
+        }
+
+        if (busy is { IsContended: true, HasIdleServers: true, Tier: { } uneven })
+        {
+            _uneven.Add(uneven);
         }
 
         Tier[] wanted = busy switch
@@ -297,7 +305,8 @@ internal sealed class TierSearch(
         {
             // Most tiers need only a spare, so the minimum comes first.
             (int fails, int passes) = (size.Tier.Minimum - 1, size.Total);
-            for (int total = size.Tier.Minimum; passes - fails > 1; total = (fails + passes) / 2)
+            int Next() => _uneven.Contains(size.Tier) ? fails + 1 : (fails + passes) / 2;
+            for (int total = size.Tier.Minimum; passes - fails > 1; total = Next())
             {
                 (fails, passes) = Accept(Resize(best, size, total), size.Tier)
                     ? (fails, total)

@@ -22,7 +22,7 @@ public sealed class CompareOverviewTests : IDisposable
     {
         string output = isStored
             ? Simlab("compare", Store("lossy", _folder), Store("safe", _folder))
-            : Simlab("compare", Write("lossy"), Write("safe"), "--seeds", "2");
+            : Simlab("compare", Write("lossy"), Write("safe"), "--seeds", "2", "--baseline", Write("lossy"));
 
         Assert.Matches(
             @"(?s)An expectation failed in\s+\S*lossy.*The expectations passed\s+in\s+\S*safe"

@@ -42,7 +42,9 @@ public sealed class CompletionTests
 
         Assert.NotEmpty(offered);
         Assert.Empty(own.Except(offered));
-        Assert.DoesNotContain(offered, key => IsUnknown($"{text}{key}: {{{{}}}}\n", key));
+        Assert.DoesNotContain(offered, key =>
+            IsUnknown($"{text}{key}: {{}}\n", key) && IsUnknown($"{text}{key}: 3\n", key)
+        );
     }
 
     [SlowFact]

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Simulation.Tests.Cli;
 
 namespace Simulation.Tests.Variations;
@@ -65,7 +66,8 @@ public sealed class TierSizingTests
             SurviveResult.Of(TwoServices.MustReplace("rate: 2/s", "rate: 25/s"), level).Sizes
         );
 
-    // Each server of 'web' uses one of 'app', so three of each must remain.
+    // Each server of 'web' uses one of 'app', so three of each must remain. Which callers then share a server
+    // depends on the count, so more servers can be worse, and each smaller count must have failed.
     [SlowFact]
     public void Callers_that_keep_to_their_nearest_server_grow_with_it()
     {
@@ -73,7 +75,13 @@ public sealed class TierSizingTests
             .MustReplace("rate: 2/s", "rate: 20/s, roam: 100%")
             .MustReplace("balance: {", "balance: {by: nearest, ");
 
-        Assert.Matches("^web=[4-9] app=[4-9]$", SurviveResult.Of(file, "node").Sizes);
+        string screen = InProcessCli.Run(file, "vary", "-", "--survive", "node", "-v").Output;
+
+        int app = int.Parse(Regex.Match(screen, @"A: 4 servers for web and (\d+) for app").Groups[1].Value);
+        Assert.True(app >= 4, screen);
+        Assert.All(Enumerable.Range(2, app - 2), fewer =>
+            Assert.Matches($@"4 servers for web and {fewer} for app\s+(Fails|Does not recover)", screen)
+        );
     }
 
     // Seven servers cost $1,022 a month, and the nine of the doubled layout $1,314.
@@ -256,7 +264,6 @@ public sealed class TierSizingTests
     public void Each_store_keeps_its_primary_on_a_server_of_its_own_tier()
     {
         const string File = """
-            name: two-stores
             duration: 30s
             topology: {regions: {eu: {zones: [a, b, c], nodes: [n1, n2, n3]}}}
             components:
