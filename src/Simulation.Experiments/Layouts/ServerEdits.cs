@@ -132,7 +132,7 @@ internal sealed class ServerEdits
     /// <summary>A node keeps its position within its region if it can, so that a standby does not lead.</summary>
     private void FindSuccessors(Tier tier, ILookup<string, string> servers)
     {
-        // A component's setting means a server of that component's tier. A fault means that of the first tier on the node.
+        // A setting means a server of its component's tier. A fault means that of the first tier on the node.
         PlannedComponent[] others = [.. _cell.Components.Except(tier.Components)];
         ILookup<string, string> paths = Unclaimed()
             .Where(one =>

@@ -7,6 +7,7 @@ using Simulation.Kernel.Time;
 using Simulation.Language.Format;
 using Simulation.Language.Options;
 using Simulation.Services.Scaling;
+using Simulation.Stores.PrimaryBackup;
 
 namespace Simulation.Tests.Scenarios.Bounds;
 
@@ -57,6 +58,10 @@ internal static class SampleValues
             else if (option.Type == typeof(AutoscaleTarget))
             {
                 map[option.Key] = new JsonObject { ["cpu"] = "50%" };
+            }
+            else if (record == typeof(RemoteOptions))
+            {
+                map[option.Key] = new JsonArray();
             }
             else if (option.Key == "prefix")
             {
