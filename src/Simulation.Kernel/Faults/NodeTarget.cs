@@ -91,7 +91,7 @@ public abstract record NodeTarget : IValidatedOptions
     public TargetMode Mode { get; init; } = TargetMode.All;
 
     [Option(
-        "The number of nodes to select. It implies mode: fixed.",
+        "The number of nodes to select with mode: fixed.",
         Min = "1",
         Default = "1",
         SuggestedFor = "count"

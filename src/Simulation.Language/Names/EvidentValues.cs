@@ -1,5 +1,4 @@
 using Simulation.Components;
-using Simulation.Kernel.Faults;
 using Simulation.Kernel.Options;
 using Simulation.Language.Options;
 using Simulation.Language.Problems;
@@ -60,7 +59,7 @@ internal static class EvidentValues
             .ChangeEach("check", check =>
                 workloads is [var history] ? check.WithDefaults([new("history", history)]) : check
             )
-            .ChangeEach("faults", fault => WithCount(WithComponentKey(fault, kinds, problems), kinds))
+            .ChangeEach("faults", fault => WithComponentKey(fault, kinds, problems))
             .ChangeEach("expect", WithDuringKey);
     }
 
@@ -117,14 +116,6 @@ internal static class EvidentValues
 
         return fault.Without(Target).With(target.Key with { Text = key }, target.Value);
     }
-
-    private static YamlMap WithCount(YamlMap fault, KindCatalog kinds) =>
-        fault["value"] is not null
-        && kinds
-            .FindFault(fault.Options().Text("inject") ?? "")
-            ?.OptionsType.IsAssignableTo(typeof(NodeTarget)) == true
-            ? fault.WithDefaults([new("mode", "fixed")])
-            : fault;
 
     /// <summary>Reads an expectation as a run prints it, such as <c>p99 &lt; 1s during cut</c>.</summary>
     private static YamlMap WithDuringKey(YamlMap expectation) =>

@@ -58,7 +58,7 @@ public sealed class SafeDefaultsTests : IDisposable
     [InlineData("check key.jsonl --model linearizable", 65, "but no 'key'")]
     [InlineData("check other-completion.edn --model strict-serializable", 65, "completes step 1 as")]
     [InlineData("check other-text.jsonl --model linearizable", 65, "write \"b\"")]
-    [InlineData("validate value.yaml --resolved", 0, "mode: fixed")]
+    [InlineData("validate value.yaml", 65, "requires mode: fixed")]
     [InlineData("validate tabs.json", 0, "no problems")]
     [InlineData("validate @tabs.json", 66, "@tabs.json")]
     [InlineData("sweep headers.yaml --only-coordinate", 64, "add --listen")]

@@ -28,10 +28,6 @@ public sealed class ShortFormTests
     )]
     [InlineData(Load + "expect: p99 < 2s during 2s..4s", Load + "expect: [{that: p99 < 2s, during: 2s..4s}]")]
     [InlineData(Load + "expect: p99 during 2s..4s < 2s", Load + "expect: [{that: p99 < 2s, during: 2s..4s}]")]
-    [InlineData(
-        Load + "faults: {at: 5s, inject: crash, value: 1}",
-        Load + "faults: {at: 5s, inject: crash, value: 1, mode: fixed}"
-    )]
     public void A_block_resolves_as_its_long_form(string brief, string full) =>
         Assert.Equal(Resolved(Database + full), Resolved(Database + brief));
 

@@ -10,7 +10,9 @@ components:
   db: {product: patroni, disk: {fsync: 20ms}}
 designs:
   two-nodes: {components: {db: {runs-on: [a, b], synchronous_mode: true}}}
-  rds: {components: {db: {product: rds-multi-az-cluster, disk: {fsync: 20ms}}}}
+  rds:
+    topology: {regions: {east: {nodes: 0}, west: {nodes: [a, b, c]}}}
+    components: {db: {product: rds-multi-az-cluster, disk: {fsync: 20ms}}}
   vitess: {components: {db: {product: vitess, durability-policy: semi_sync, disk: {fsync: 20ms}}}}
 workload: [{name: users, target: db, run: user, clients: {west: 1}, think: 100ms, starts: 3s}]
 script: |
