@@ -49,7 +49,7 @@ export class Drafts {
   }
 
   /**
-   * Stores a text that has no file, and returns its name. It never replaces another text.
+   * Stores a draft that has no file, and returns its name. It never replaces a different draft.
    * @param {string} stem
    * @param {string} text
    */
