@@ -21,7 +21,9 @@ internal sealed class StoreScan
     private readonly WriteFates _fates;
     private readonly WriteTable<Entry> _entries = new();
     private readonly List<(Applied Change, Hop Hop, int Origin)> _vanished = [];
-    private int _acceptedCount;
+
+    /// <summary>For each acceptance, the position of the one that it was built on. Position 0 is the empty store.</summary>
+    private readonly List<int> _predecessors = [0];
 
     /// <summary>Scans a store.</summary>
     /// <param name="lineage">Traces the write numbers.</param>
@@ -193,7 +195,7 @@ internal sealed class StoreScan
         }
 
         Entry entry = _entries[change.Write];
-        bool isRepeat = entry.Order > 0 && Follows(change.Replaced, change.Write, entry.Order);
+        bool isRepeat = entry.Order > 0 && Follows(LatestAcceptanceOf(change.Replaced), entry.Order);
         if (isRepeat && !entry.IsRepeated && !isLate)
         {
             entry.IsRepeated = true;
@@ -206,27 +208,25 @@ internal sealed class StoreScan
         }
         else if (isRepeat || entry.Order == 0 || entry.Replaced != change.Replaced)
         {
-            _entries[change.Write] = entry with { Order = ++_acceptedCount, Replaced = change.Replaced };
+            _entries[change.Write] = entry with { Order = _predecessors.Count, Replaced = change.Replaced };
+            _predecessors.Add(LatestAcceptanceOf(change.Replaced));
         }
     }
 
+    private int LatestAcceptanceOf(int write) => write == Applied.Nothing ? 0 : _entries[write].Order;
+
     /// <summary>
-    /// Returns whether a write was built on an earlier copy of another. It is not if a second replica accepts the
+    /// Returns whether an acceptance is an earlier one or was built on it. It was not if a second replica accepts the
     /// same writes, or if the earlier copy was truncated.
     /// </summary>
-    private bool Follows(int write, int earlier, int earlierOrder)
+    private bool Follows(int acceptance, int earlier)
     {
-        for (int steps = 0; write != earlier && steps < SearchLengthMax; steps++)
+        for (int steps = 0; acceptance > earlier && steps < SearchLengthMax; steps++)
         {
-            if (write == Applied.Nothing || _entries[write].Order <= earlierOrder)
-            {
-                return false;
-            }
-
-            write = _entries[write].Replaced;
+            acceptance = _predecessors[acceptance];
         }
 
-        return true;
+        return acceptance >= earlier;
     }
 
     private void Count(in Applied change, bool isLate) => Count(change, isLate, _clientPath);
