@@ -2,7 +2,9 @@ using System.Globalization;
 using Simulation.Components;
 using Simulation.Components.Placement;
 using Simulation.Components.Queues.State;
+using Simulation.Components.Stores;
 using Simulation.Kernel;
+using Simulation.Kernel.Networking;
 using Simulation.Kernel.Nodes;
 using Simulation.Kernel.Time;
 using Simulation.Messaging.Queues;
@@ -14,6 +16,12 @@ namespace Simulation.Messaging;
 /// <summary>Deploys the brokers of a queue.</summary>
 internal static class MessageQueue
 {
+    /// <summary>The link between brokers. Erlang abandons a dial after <c>net_setuptime</c>.</summary>
+    private static readonly PeerLink ErlangDistribution = new(
+        FollowerLinks.HeartbeatTimeout,
+        Redial: 7.Seconds
+    );
+
     /// <summary>Deploys a queue: one broker with a replica on each chosen node.</summary>
     public static Component Deploy(
         ComponentDeployment deployment,
@@ -44,6 +52,11 @@ internal static class MessageQueue
         }
 
         layout.Install();
+        if (isReplicated)
+        {
+            ServerLinks.Register(world, PeerLinks.Among(ErlangDistribution, layout.Brokers));
+        }
+
         PlacedReplicas.Record(world, deployment.Name, "queue", ReplicaGroup.WithMajority(nodes));
         int[] homes = [.. nodes.Select(node => node.Index)];
         deployment.Truth.HomesOf = _ => homes;

@@ -254,6 +254,14 @@ internal sealed record ConsumersOptions : IEndpointCaller, IValidatedOptions
     [Decision]
     public SettleRule? Settle { get; init; }
 
+    [Option(
+        "How long a consumer that lost its connection waits before it connects to the next broker (queue mode), "
+            + "like NetworkRecoveryInterval of RabbitMQ's .NET client.",
+        Min = "1ms",
+        Default = "5s"
+    )]
+    public SimDuration? ReconnectAfter { get; init; }
+
     [Option("The percentage of poison messages, which no consumer can process.", Max = "100%")]
     public Ratio? Poison { get; init; }
 
@@ -359,7 +367,12 @@ internal sealed record ConsumersOptions : IEndpointCaller, IValidatedOptions
     internal string? FindIncompatibility(bool isLog)
     {
         (string Key, bool IsSaid)[] otherModeOptions = isLog
-            ? [("prefetch", Prefetch is not null), ("settle", Settle is not null)]
+            ?
+            [
+                ("prefetch", Prefetch is not null),
+                ("settle", Settle is not null),
+                ("reconnect-after", ReconnectAfter is not null),
+            ]
             :
             [
                 ("assign", Assign is not null),

@@ -202,6 +202,12 @@ internal sealed record RaftOptions : IValidatedOptions
     /// <summary>Whether a read is confirmed at once, and not after the syncs of the writes before it.</summary>
     internal bool ReadsPassWrites { get; init; }
 
+    /// <summary>
+    /// The number of heartbeats without progress after which a leader sends entries again, or null for those of an
+    /// election timeout.
+    /// </summary>
+    internal int? HeartbeatsUntilResend { get; init; }
+
     /// <summary>The product that these options are based on, or null.</summary>
     internal string? ProductName { get; init; }
 

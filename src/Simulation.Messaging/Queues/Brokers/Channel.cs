@@ -17,7 +17,7 @@ internal sealed class Channel(Connection connection)
     /// <summary>The publishes that wait for a memory alarm to clear, or null if the client is not blocked.</summary>
     public Queue<Publish>? BlockedPublishes { get; set; }
 
-    /// <summary>Whether a publish of this channel has been passed on to the queue.</summary>
+    /// <summary>Whether the queue has accepted the channel as a publisher.</summary>
     public bool IsRegistered { get; set; }
 
     /// <summary>The publishes that wait for the channel's registration with the queue's leader.</summary>

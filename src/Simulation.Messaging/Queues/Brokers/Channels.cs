@@ -173,19 +173,14 @@ internal sealed class Channels(IQueueBroker broker, QueueMeters meters)
         }
     }
 
-    /// <summary>Handles the publishes that waited for a leader, if one answers now.</summary>
-    public void RetryRegistrations()
+    /// <summary>Passes on the publishes that waited for their channel's registration, if it has completed.</summary>
+    public void ForwardRegistered()
     {
-        foreach (
-            Channel channel in _channels.Where(one =>
-                !one.IsRegistered && one.UnregisteredPublishes.Count > 0
-            )
-        )
+        foreach (Channel channel in _channels.Where(one => one.IsRegistered))
         {
-            channel.IsRegistered = broker.TryRegister();
-            while (channel.IsRegistered && channel.UnregisteredPublishes.TryDequeue(out Publish? publish))
+            while (channel.UnregisteredPublishes.TryDequeue(out Publish? publish))
             {
-                Publish(channel, publish);
+                Forward(channel, publish);
             }
         }
     }
@@ -207,13 +202,23 @@ internal sealed class Channels(IQueueBroker broker, QueueMeters meters)
 
         // A channel first registers with the leader, so it forwards nothing to one that does not answer. Otherwise each
         // reconnection would leave another copy of its messages. Source: RabbitMQ, enqueue in rabbit_fifo_client.erl.
-        if (!channel.IsRegistered && (channel.UnregisteredPublishes.Count > 0 || !broker.TryRegister()))
+        if (!channel.IsRegistered && channel.UnregisteredPublishes.Count == 0)
         {
-            channel.UnregisteredPublishes.Enqueue(publish);
-            return;
+            broker.Register(channel);
         }
 
-        channel.IsRegistered = true;
+        if (channel.IsRegistered && channel.UnregisteredPublishes.Count == 0)
+        {
+            Forward(channel, publish);
+        }
+        else
+        {
+            channel.UnregisteredPublishes.Enqueue(publish);
+        }
+    }
+
+    private void Forward(Channel channel, Publish publish)
+    {
         if (broker.IsFull)
         {
             meters.RecordRejectedPublish();

@@ -35,8 +35,8 @@ internal interface IQueueBroker
     void Abandon(Channel channel);
 
     /// <summary>
-    /// Returns whether a new publisher can register with the queue's leader, which takes no time. If not, the broker
-    /// calls <see cref="Channels.RetryRegistrations"/> later.
+    /// Registers a new publisher. If the registration must be replicated, the broker later sets
+    /// <see cref="Channel.IsRegistered"/> and calls <see cref="Channels.ForwardRegistered"/>.
     /// </summary>
-    bool TryRegister() => true;
+    void Register(Channel channel) => channel.IsRegistered = true;
 }

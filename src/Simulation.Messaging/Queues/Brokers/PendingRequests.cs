@@ -1,11 +1,14 @@
 using Simulation.Components.Queues.State;
+using Simulation.Kernel.Nodes;
+using Simulation.Kernel.Time;
 
 namespace Simulation.Messaging.Queues.Brokers;
 
 /// <summary>A broker's client requests that are not yet known to be applied, in order.</summary>
 /// <param name="broker">The broker's index.</param>
 /// <param name="incarnation">The broker's incarnation.</param>
-internal sealed class PendingRequests(int broker, int incarnation)
+/// <param name="registered">Fires after a channel has registered, when the broker may propose again.</param>
+internal sealed class PendingRequests(int broker, int incarnation, ProcessTimer registered)
 {
     private readonly Queue<Request> _pendingRequests = new();
     private long _lastRequestNumber;
@@ -21,13 +24,23 @@ internal sealed class PendingRequests(int broker, int incarnation)
         return ToEntry(request);
     }
 
-    /// <summary>Completes all requests up to a number and sends their confirms.</summary>
+    /// <summary>
+    /// Completes all requests up to a number and sends their confirms. A channel's first request is its registration.
+    /// </summary>
     public void Complete(long last)
     {
         while (_pendingRequests.TryPeek(out Request? first) && first.Number <= last)
         {
             _pendingRequests.Dequeue();
-            first.Channel?.Connection.Send(new Confirmed(first.ClientSequence, IsAck: true));
+            if (first.Channel is { IsRegistered: false } channel)
+            {
+                channel.IsRegistered = true;
+                registered.Set(SimDuration.Zero);
+            }
+            else
+            {
+                first.Channel?.Connection.Send(new Confirmed(first.ClientSequence, IsAck: true));
+            }
         }
     }
 

@@ -33,9 +33,6 @@ internal sealed class QueueReplica(int place, QueueLayout layout, QueueTruth tru
     /// <summary>The maximum random extra delay, which avoids split votes.</summary>
     private static readonly SimDuration ElectionJitter = 500.Milliseconds;
 
-    /// <summary>How often a publisher that waits for a silent leader checks whether one answers.</summary>
-    private static readonly SimDuration RegistrationInterval = 50.Milliseconds;
-
     private readonly List<Connection> _closedConnections = [];
     private readonly ReplicaEffects _effects = new(place, layout, truth);
     private QueueState _state = null!;
@@ -84,6 +81,10 @@ internal sealed class QueueReplica(int place, QueueLayout layout, QueueTruth tru
             ElectionTimeoutMin = 5.Seconds,
             ElectionTimeoutMax = 11.Seconds,
             HeartbeatInterval = 1.Seconds,
+            // Ra's leader steps down only when it sees a higher term. Source: handle_leader in ra_server.erl.
+            CheckQuorum = false,
+            // TCP retransmits the entries that a partition dropped, long before an election timeout.
+            HeartbeatsUntilResend = 2,
         };
 
     /// <inheritdoc/>
@@ -121,17 +122,7 @@ internal sealed class QueueReplica(int place, QueueLayout layout, QueueTruth tru
     }
 
     /// <inheritdoc/>
-    public bool TryRegister()
-    {
-        bool isSilent =
-            Leader is { } leader && !(leader.IsListening && World.Network.Connects(Address, leader));
-        if (isSilent)
-        {
-            _registrationTimer.Set(RegistrationInterval);
-        }
-
-        return !isSilent;
-    }
+    public void Register(Channel channel) => Submit(new QueueCommand.Skip(), channel);
 
     /// <inheritdoc/>
     public void Abandon(Channel channel) => _requests.Abandon(channel);
@@ -154,10 +145,10 @@ internal sealed class QueueReplica(int place, QueueLayout layout, QueueTruth tru
         _connectionEndTimer = CreateTimer("connection-end", EndConnections);
         _reconnectTimer = CreateTimer("leader-link", () => _leaderLink.Retry());
         _electionTimer = CreateTimer("stand", StandIfLeaderFailed);
-        _registrationTimer = CreateTimer("register", () => _channels.RetryRegistrations());
+        _registrationTimer = CreateTimer("register", () => _channels.ForwardRegistered());
         _expiryTimer = new ExpiryTimer(this, CreateTimer, ExpireMessages);
         _channels = new Channels(this, layout.Meters);
-        _requests = new PendingRequests(ReplicaIndex, Address.Incarnation);
+        _requests = new PendingRequests(ReplicaIndex, Address.Incarnation, _registrationTimer);
         _leaderLink = new LeaderLink(this, _reconnectTimer);
         _followers = new FollowerLinks(this, _state, layout.Brokers.Count, layout.DisconnectedTimeout);
         _deadLetters = layout.DeadLetters is { } target

@@ -273,16 +273,20 @@ internal sealed class QueueConsumer(
 
     private void OnConnectionLost()
     {
-        RunNotes
-            .Of(World)
-            .State(
-                "consumer-reconnect",
-                $"consumers reconnect after {RecoveryPause}",
-                $"A consumer that lost its connection waited {RecoveryPause} before it connected again, as "
-                    + "RabbitMQ's .NET client does by default. Other clients can be back at once."
-            )
-            .Count++;
-        OnDisconnected(RecoveryPause);
+        if (options.ReconnectAfter is null)
+        {
+            RunNotes
+                .Of(World)
+                .State(
+                    "consumer-reconnect",
+                    $"consumers reconnect after {RecoveryPause}",
+                    $"A consumer that lost its connection waited {RecoveryPause} before it connected again, as "
+                        + "RabbitMQ's .NET client does by default. For another client, set 'reconnect-after'."
+                )
+                .Count++;
+        }
+
+        OnDisconnected(options.ReconnectAfter ?? RecoveryPause);
     }
 
     /// <summary>
