@@ -145,19 +145,12 @@ def unpublished() -> Iterator[None]:
 
 
 def record_batch(recorder: Recorder, schedules: list[Recording]) -> None:
-    """Adds the runs that do not depend on a score."""
-    recorder.add_runs([one for one in schedules if not one["real"]])
-    recorder.add_runs([one for one in schedules if len(one["real"]) == 1 and CATALOGUE[one["product"]].repeats_all])
+    """Records every schedule twice, because real runs differ from each other."""
+    for runs in range(2):
+        recorder.add_runs([one for one in schedules if len(one["real"]) == runs])
 
 
-def score_batch(recorder: Recorder, batch: str, schedules: list[Recording]) -> None:
-    # Real runs differ from each other, so a disagreement gets a second run. More would find agreement for anything.
-    recorded_once = [one for one in schedules if len(one["real"]) == 1]
-    if recorded_once:
-        with unpublished():
-            agrees = score(batch)
-        recorder.add_runs([one for one in recorded_once if not agrees[name_of(one)]])
-
+def score_batch(batch: str, schedules: list[Recording]) -> None:
     agrees = score(batch)
     disagreeing = [name_of(one) for one in schedules if not agrees[name_of(one)]]
     print(f"{len(schedules) - len(disagreeing)} of {len(schedules)} schedules agree.")
@@ -228,10 +221,9 @@ def main() -> None:
             cleanup.callback(shutil.rmtree, folder, ignore_errors=True)
         folder.mkdir(exist_ok=True)
         schedules = draw_batch(folder, products, options.count)
-        recorder = Recorder(folder, options.minutes, options.jobs)
-        record_batch(recorder, schedules)
+        record_batch(Recorder(folder, options.minutes, options.jobs), schedules)
         if not options.no_score:
-            score_batch(recorder, folder.name, schedules)
+            score_batch(folder.name, schedules)
 
 
 if __name__ == "__main__":

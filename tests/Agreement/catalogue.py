@@ -22,17 +22,16 @@ class Entry(NamedTuple):
     record: Callable[[Any, Path | None], object]  # Runs a schedule inside the namespaces, given a folder for logs.
     programs: list[str]  # The programs that must be on the PATH.
     jobs: int  # The number of runs at once that an idle machine with two cores keeps on time.
-    repeats_all: bool  # Whether every schedule is recorded twice. Otherwise only one that disagrees is.
 
 
 def database_entry(product: str) -> Entry:
     draw = partial(database_generator.draw_schedule, product)
-    return Entry(draw, database_recorder.record, PRODUCTS[product].programs, jobs=3, repeats_all=False)
+    return Entry(draw, database_recorder.record, PRODUCTS[product].programs, jobs=6)
 
 
 def reader_entry(database: str) -> Entry:
     draw = partial(reader_generator.draw_schedule, database)
-    return Entry(draw, reader_recorder.record, PRODUCTS[database].programs, jobs=6, repeats_all=True)
+    return Entry(draw, reader_recorder.record, PRODUCTS[database].programs, jobs=6)
 
 
 DATABASES = list(PRODUCTS)
@@ -40,10 +39,6 @@ DATABASES = list(PRODUCTS)
 CATALOGUE = {
     **{product: database_entry(product) for product in DATABASES},
     **{database + reader_generator.SUFFIX: reader_entry(database) for database in DATABASES},
-    "service": Entry(
-        service_generator.draw_schedule, service_recorder.record, service_recorder.PROGRAMS, jobs=6, repeats_all=True
-    ),
-    "rabbitmq": Entry(
-        queue_generator.draw_schedule, queue_recorder.record, queue_recorder.PROGRAMS, jobs=4, repeats_all=True
-    ),
+    "service": Entry(service_generator.draw_schedule, service_recorder.record, service_recorder.PROGRAMS, jobs=6),
+    "rabbitmq": Entry(queue_generator.draw_schedule, queue_recorder.record, queue_recorder.PROGRAMS, jobs=4),
 }

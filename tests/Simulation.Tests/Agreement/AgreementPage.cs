@@ -27,14 +27,13 @@ internal static class AgreementPage
             all batches without servers. [The table of evidence](evidence.md) also lists the models that have no score.
             A database gets one to three overlapping crashes, process kills, pauses or partitions.
 
-            | product | version | batch | agree | first seed | one fault | several faults | eventful |
-            |---|---|---|--:|--:|--:|--:|--:|
-            {Lines(ScoreRows([.. scores.Where(IsOfDatabase)]))}
+            {Scores([.. scores.Where(score => score.Recording is DatabaseRecording)], batches)}
 
-            - **agree**: one of {Replay.Seeds} seeds gives all answers of one real run. Both sides are random, so a stricter rule
-              fails correct models. A schedule whose first real run disagrees is recorded once more.
-            - **first seed**: seed 1 gives all answers of the first real run. Expect this of a single `simlab run`.
-            - **eventful**: the schedules whose first real run has an outage, a lost write or a new leader.
+            - **agree**: one of {Replay.Seeds} seeds, the default number of `simlab run`, gives all answers of one real run.
+              Both sides are random, so a stricter rule fails correct models.
+            - **first seed**: seed 1 gives all answers of the first real run.
+            - **two real runs agree**: the second real run gives all answers of the first. This compares one run with one run,
+              so it is the first-seed score to expect of a perfect model.
             - **version**: the recorded servers. `simlab explain PRODUCT` names the modelled version, which can be newer.
 
             | answer | counts as the same if |
@@ -47,14 +46,6 @@ internal static class AgreementPage
 
             A simulated crash lasts until the real server had started again, because that time depends on the recording machine.
 
-            | batch | schedules | recorded twice | longest delay of the recorder | longest start-up |
-            |---|--:|--:|--:|--:|
-            {Lines(
-                scores.Select(score => score.Recording).OfType<DatabaseRecording>().GroupBy(one =>
-                    one.Batch
-                ).Select(BatchRow)
-            )}
-
             One client sends ten writes a second with a timeout of 500 ms, and tries another node after any failure. It is not
             a vendor's driver. There are no graceful stops, one-way partitions or slow links, and Redis Cluster is written to
             on one shard. [The tests' README](../../tests/README.md#recordings-of-real-servers) describes how to record a batch,
@@ -62,17 +53,16 @@ internal static class AgreementPage
 
             ## Blind scores of readers
 
-            {RepeatedScores([.. scores.Where(score => score.Recording is ReaderRecording)], batches)}
-
-            **Agree** and **first seed** mean the same as above. **Two real runs agree** counts the schedules whose second
-            real run gives all answers of the first, among those that were recorded twice. It compares one run with one run,
-            as **first seed** does, so it is the first-seed score to expect of a perfect model.
+            {Scores([.. scores.Where(score => score.Recording is ReaderRecording)], batches)}
 
             {ReaderAnswers.Rules}
 
             ## Blind scores of services and queues
 
-            {RepeatedScores([.. scores.Where(score => score.Recording is ServiceRecording or QueueRecording)], batches)}
+            {Scores(
+                [.. scores.Where(score => score.Recording is ServiceRecording or QueueRecording)],
+                batches
+            )}
 
             {ServiceAnswers.Rules}
 
@@ -80,12 +70,12 @@ internal static class AgreementPage
 
             ## Blind scores with the vendor's client
 
-            {RepeatedScores([.. scores.Where(score => score.Recording is IDriverRecording)], batches)}
+            {Scores([.. scores.Where(score => score.Recording is IDriverRecording)], batches)}
 
             {Lines(NoisyAnswerLines(scores))}
 
             Three servers and each client run in their own network namespaces. A generator draws the settings and up to two
-            faults. The columns mean the same as for readers, except that a seed must agree with the first real run.
+            faults. A seed must agree with the first real run.
             Each seed starts its load at another phase of the servers' timers. All other settings are the defaults.
             Data was in memory, so no power loss was recorded.
             Requests typically took 4 to 20 ms on the busy machine, so latencies below 100 ms are not compared.
@@ -118,48 +108,15 @@ internal static class AgreementPage
 
             """;
 
-    private static bool IsOfDatabase(BlindScore score) => score.Recording is DatabaseRecording;
-
-    /// <summary>Returns the total of each batch, and then each product's part of each batch.</summary>
-    private static IEnumerable<string> ScoreRows(BlindScore[] scores) =>
-        [
-            .. scores
-                .GroupBy(score => score.Recording.Batch)
-                .Select(batch => ScoreRow("**all**", "", [.. batch])),
-            .. scores
-                .GroupBy(score => (score.Recording.Product, score.Recording.Batch))
-                .OrderBy(part => part.Key.Product, StringComparer.Ordinal)
-                .Select(part => ScoreRow(part.Key.Product, VersionsOf(part), [.. part])),
-        ];
-
     private static string VersionsOf(IEnumerable<BlindScore> scores) =>
         string.Join(", ", scores.SelectMany(one => one.Recording.Runs).Select(run => run.Version).Distinct());
 
-    private static string ScoreRow(string product, string version, BlindScore[] scores)
-    {
-        string Among(Func<DatabaseRecording, bool> isCounted) =>
-            Count(scores.Where(score => isCounted((DatabaseRecording)score.Recording)), score =>
-                score.Agrees
-            );
-
-        return Row(
-            product,
-            version,
-            $"`{scores[0].Recording.Batch}`",
-            Among(_ => true),
-            Count(scores, score => score.FirstSeedAgrees),
-            Among(one => one.Faults.Length == 1),
-            Among(one => one.Faults.Length > 1),
-            Among(one => one.IsEventful)
-        );
-    }
-
     /// <summary>Returns the tables of the scores and of their batches.</summary>
-    private static string RepeatedScores(BlindScore[] scores, BatchNote[] batches) =>
+    private static string Scores(BlindScore[] scores, BatchNote[] batches) =>
         $"""
             | product | version | batch | agree | first seed | two real runs agree | longest delay of the recorder |
             |---|---|---|--:|--:|--:|--:|
-            {Lines(RepeatedScoreRows(scores))}
+            {Lines(ScoreRows(scores))}
 
             | batch | how it was recorded |
             |---|---|
@@ -171,7 +128,7 @@ internal static class AgreementPage
             """;
 
     /// <summary>Returns each product's part of each batch, with the agreement between its real runs.</summary>
-    private static IEnumerable<string> RepeatedScoreRows(IEnumerable<BlindScore> scores) =>
+    private static IEnumerable<string> ScoreRows(IEnumerable<BlindScore> scores) =>
         scores
             .GroupBy(score => (score.Recording.Product, score.Recording.Batch))
             .OrderBy(part => part.Key.Product, StringComparer.Ordinal)
@@ -198,18 +155,6 @@ internal static class AgreementPage
 
     private static string Count(IEnumerable<BlindScore> scores, Func<BlindScore, bool> agrees) =>
         $"{scores.Count(agrees)} of {scores.Count()}";
-
-    private static string BatchRow(IGrouping<string, DatabaseRecording> batch)
-    {
-        DatabaseRun[] runs = [.. batch.SelectMany(one => one.Real)];
-        return Row(
-            $"`{batch.Key}`",
-            $"{batch.Count()}",
-            $"{batch.Count(one => one.Real.Length > 1)}",
-            Seconds(runs.Max(run => run.Late)),
-            Seconds(runs.SelectMany(run => run.Startup).Max())
-        );
-    }
 
     private static string KnownRow(KnownDisagreement one) =>
         Row(

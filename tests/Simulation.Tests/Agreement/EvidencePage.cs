@@ -27,7 +27,7 @@ internal static class EvidencePage
             # How far to trust each model
 
             A **blind test** ran random fault schedules on real servers that the model had not been fitted to. Its score is the number
-            of schedules in which simlab gave all of the real answers. Expect the score with one seed of a single `simlab run`.
+            of schedules in which simlab gave all of the real answers. `simlab run` uses five seeds by default.
             Real runs also differ from each other, and [the scores' page](agreement.md) says by how much.
 
             A model that was **fitted** to real software matches those runs, and can still be wrong in others. The remaining models follow

@@ -36,7 +36,7 @@ internal sealed record QueueAnswers(
     public const string Rules = """
         A **RabbitMQ** queue is a quorum or classic queue on three brokers, of which one or two are killed, paused or cut off.
         One amqplib client publishes ten messages a second with confirms for 45 s, and another consumes them. After a failure,
-        each connects to the next broker at once. A simulated crash lasts until the broker of the first real run had started again.
+        each connects to the next broker after 100 ms, and the simulated clients are configured likewise. A simulated crash lasts until the broker of the first real run had started again.
 
         | answer | counts as the same if |
         |---|---|

@@ -34,6 +34,7 @@ internal sealed record QueueRecording(
                 of: jobs
                 prefetch_count: {{Design.Prefetch}}
                 work: {{Design.WorkMs}}ms
+                reconnect-after: 100ms
                 runs-on: [app]
             workload:
               - name: app
@@ -42,7 +43,7 @@ internal sealed record QueueRecording(
                 rate: {{Design.Rate}}/s
                 arrival: constant
                 drain: {{Duration - LoadSeconds}}s
-                producer: {attempt-timeout: {{Design.ConfirmTimeoutMs}}ms}
+                producer: {attempt-timeout: {{Design.ConfirmTimeoutMs}}ms, backoff: constant(100ms), in-flight: 1000}
             faults: [{{string.Join(", ", faults)}}]
             expect: [{that: lost_writes == 0}]
             """;
