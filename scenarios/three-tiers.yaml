@@ -42,7 +42,7 @@ faults:
 expect:
   - that: lost_writes == 0
   - that: rto < 60s
-  - {that: availability > 98%, during: steady}   # the outage also fails the last requests in flight
+  - {that: availability > 98%, during: steady}
 
 report:
   store: lean

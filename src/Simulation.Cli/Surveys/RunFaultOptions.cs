@@ -156,7 +156,6 @@ internal sealed class RunFaultOptions
             SimTime end = SimTime.Zero + plan.Schedule.RecoveryPeriodOf(fault).End;
             TrialTimes times = new(
                 fault == SingleFault.None ? null : fault.Injected[0].Id,
-                plan.Schedule.Start,
                 new[] { LossScenarios.AveragedUntil(plan.Schedule.Start), end }.Min()
             );
             return keepsExpectations ? requirements.AddTo(row, times) : new(row, []);

@@ -240,6 +240,6 @@ internal sealed class LossScenarios(
     ) =>
         requirements.AddTo(
             _plan.ScenarioFor(faults, loadEnd).Without(Assumptions.Key),
-            new(faultId, faults.FirstOrDefault().Start, averagedUntil)
+            new(faultId, averagedUntil)
         );
 }

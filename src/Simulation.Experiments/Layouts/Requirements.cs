@@ -185,18 +185,9 @@ internal sealed class Requirements(ScenarioCell cell)
             return ClaimOf(expectation).MeasuresLosses ? null : new During.WhileFault(times.FaultId!);
         }
 
-        // The requests that are in flight when a fault starts say nothing about the time before it.
-        SimTime start = SimTime.Zero + cell.Options.Warmup;
-        SimDuration steady =
-            times.FaultStart - cell.Workloads.Select(one => one.Timeout).DefaultIfEmpty().Max();
-        return (IsAverage(expectation), expectation.During) switch
-        {
-            (true, null) when times.AveragedUntil is { } end => new During.Between(start, end),
-            (true, During.Steady)
-                when times.FaultId is not null && steady > cell.Options.Warmup + 1.Seconds =>
-                new During.Between(start, SimTime.Zero + steady),
-            _ => expectation.During,
-        };
+        return expectation.During is null && IsAverage(expectation) && times.AveragedUntil is { } end
+            ? new During.Between(SimTime.Zero + cell.Options.Warmup, end)
+            : expectation.During;
     }
 
     private static bool IsAverage(PlannedExpectation expectation) =>

@@ -7,12 +7,11 @@ namespace Simulation.Experiments.Layouts;
 
 /// <summary>The times of a derived scenario that decide the windows of its expectations.</summary>
 /// <param name="FaultId">The fault that takes the place of the file's own outages, or null if there is none.</param>
-/// <param name="FaultStart">The start of the first fault.</param>
 /// <param name="AveragedUntil">
 /// The time until which a ratio or a percentile is measured, so that a longer run does not dilute the outage.
 /// Null if the run has the file's own times.
 /// </param>
-internal sealed record TrialTimes(string? FaultId, SimDuration FaultStart, SimTime? AveragedUntil);
+internal sealed record TrialTimes(string? FaultId, SimTime? AveragedUntil);
 
 /// <summary>A scenario that was derived from a design.</summary>
 /// <param name="Sources">The design's expectation behind each entry of its <c>expect</c>.</param>

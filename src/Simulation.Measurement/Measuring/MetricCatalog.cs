@@ -205,7 +205,7 @@ internal static class MetricCatalog
             MetricUnit.Count,
             "The number of operations invoked.",
             RequestFilterKeys,
-            new(Subjects.None, Better.Neither, Basis.Activity),
+            new(Subjects.None, Better.Neither, Basis.Activity) { IsOfRequests = true },
             OperationMeasurement.CountOperations
         ),
         WriteMetrics.Orphaned,

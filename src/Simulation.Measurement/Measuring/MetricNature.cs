@@ -57,6 +57,10 @@ internal sealed record MetricNature(Subjects Subjects, Better Better, Basis Basi
     /// <summary>Whether a request counts as a success only if its reply arrives within the window.</summary>
     public bool NeedsReplyInWindow { get; init; }
 
+    /// <summary>Whether the metric summarizes the requests that were sent in the window.</summary>
+    public bool IsOfRequests { get; init; } =
+        Basis is Basis.Throughput or Basis.Outcomes or Basis.Fractions or Basis.Latencies;
+
     /// <summary>Whether the metric accounts for acknowledged writes.</summary>
     public bool IsOfWrites =>
         Basis is Basis.Writes or Basis.WritesAtRisk or Basis.Rollbacks or Basis.AllWrites;

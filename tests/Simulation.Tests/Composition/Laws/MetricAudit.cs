@@ -29,6 +29,7 @@ internal sealed class MetricAudit
     private readonly Bound[] _bounds;
     private readonly Dictionary<MetricRequest, MetricValue> _measured;
     private readonly Dictionary<PlannedLoad, List<ExportedCall>> _calls;
+    private MetricWindow? _steady;
 
     public MetricAudit(MetricScenario scenario)
     {
@@ -160,7 +161,7 @@ internal sealed class MetricAudit
         double? Of(string metric) => Measured(operations with { Metric = metric }).Value;
         MetricComparison Law(string name, bool holds) =>
             new(name, holds ? null : $"not {name}, with {operations.Request}");
-        double seconds = (double)operations.Window.Length / Period.Second;
+        double seconds = (double)WindowOf(operations).Length / Period.Second;
         if (Of("operations") is not > 0)
         {
             yield break;
@@ -228,6 +229,13 @@ internal sealed class MetricAudit
             },
         ];
 
+    private MetricWindow WindowOf(MetricProbe probe) =>
+        probe.Window.During == "steady"
+            ? _steady ??= probe.Window.BeforeCallsInFlight([
+                .. _scenario.Loads.SelectMany(load => new[] { Counted(load, false), Counted(load, true) }),
+            ])
+            : probe.Window;
+
     private Reading Measured(MetricProbe probe) =>
         _measured[probe.Request] switch
         {
@@ -257,7 +265,7 @@ internal sealed class MetricAudit
 
         List<ExportedCall> calls = CountedCalls(loads, probe.Filter);
         Period period = new(loads.Min(load => load.Load.Start), loads.Max(load => load.Load.End));
-        return new MetricOracle(_scenario, calls, period, probe.Window).Compute(probe.Metric);
+        return new MetricOracle(_scenario, calls, period, WindowOf(probe)).Compute(probe.Metric);
     }
 
     private sealed record Bound(MetricProbe Probe, bool IsUpper, string Comparison, double Limit)

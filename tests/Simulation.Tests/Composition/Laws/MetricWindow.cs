@@ -19,6 +19,29 @@ internal sealed record MetricWindow(string? During, string? After, params Period
 
     public bool Contains(long time) => Array.Exists(CountedPeriods, period => period.Contains(time));
 
+    /// <summary>Ends a steady window before the calls that its fault caught in flight.</summary>
+    /// <param name="workloads">The calls of each workload, and the requests of each script.</param>
+    public MetricWindow BeforeCallsInFlight(List<ExportedCall>[] workloads)
+    {
+        long fault = Periods[0].End;
+        var parts = (
+            from calls in workloads
+            let sent = calls.FindAll(call => Contains(call.Sent))
+            let ended = sent.FindAll(call => call.Ended < fault)
+            let slowest = ended.Where(call => call.IsSuccess).MaxBy(call => call.Latency)
+            select (
+                Kept: ended.Where(call => !call.IsSuccess || ReferenceEquals(call, slowest)),
+                Caught: sent.Where(call => call.Ended >= fault && fault - call.Sent <= 2 * slowest?.Latency)
+            )
+        ).ToList();
+        long end = parts
+            .SelectMany(part => part.Caught, (_, call) => call.Sent)
+            .Where(time => parts.SelectMany(part => part.Kept).All(call => call.Sent < time))
+            .Append(fault)
+            .Min();
+        return this with { Periods = [Periods[0] with { End = end }] };
+    }
+
     /// <summary>Returns a window of each form, without the warm-up and the time after the duration.</summary>
     public static IEnumerable<MetricWindow> AllOf(MetricScenario scenario)
     {
