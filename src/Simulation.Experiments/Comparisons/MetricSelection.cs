@@ -49,6 +49,7 @@ internal sealed class MetricSelection
             MetricRequest request = Parse(rule.Measure!);
             bool isCount =
                 request.Expression == Measure.StaleReads.Name
+                && MetricRequest.Parse(rule.Measure!).Expression != Measure.StaleReads.Title
                 && QuantityText.TryNumber(rule.Bound?.Limit ?? "", out _);
             return rule with
             {
@@ -131,7 +132,12 @@ internal sealed class MetricSelection
 
             _measures[selected] =
                 standard is null ? GateMetrics.MeasureOf(selected, (Expectation.Compare)valid!.Expectation)
-                : selected.HasWindow ? standard with { Name = $"{selected}" }
+                : selected.HasWindow
+                    ? standard with
+                    {
+                        Name = $"{selected}",
+                        Title = $"{selected with { Expression = standard.Title }}",
+                    }
                 : standard;
         }
 

@@ -38,7 +38,7 @@ internal sealed record ComparedValue(
 internal sealed record ComparedMeasure(string Workload, Measure Measure, IReadOnlyList<ComparedValue> Values)
 {
     /// <summary>The metric's name, followed by its workload if it has one.</summary>
-    internal string FullName => Workload.Length == 0 ? Measure.Name : $"{Measure.Name} of {Workload}";
+    internal string FullName => Workload.Length == 0 ? Measure.Title : $"{Measure.Title} of {Workload}";
 
     /// <summary>Formats the confidence interval of a value.</summary>
     public string Between(ComparedValue value) =>
@@ -145,7 +145,7 @@ internal sealed class Comparison
                         value.Design == design && value.Contrast is { } contrast && matches(contrast)
                     )
                 )
-                .Select(measure => hasSeveral ? measure.FullName : measure.Measure.Name)
+                .Select(measure => hasSeveral ? measure.FullName : measure.Measure.Title)
         );
     }
 

@@ -267,7 +267,7 @@ internal static class ComparisonDocument
     {
         IReadOnlyList<ComparedValue> rows = measure.Values;
         string name =
-            measure.Measure.Name
+            measure.Measure.Title
             + (namesWorkload && measure.Workload.Length > 0 ? $" ({measure.Workload})" : "");
         bool isLong = name.Length > HeadingLengthMax;
         Column OfContrast(string heading, Func<Contrast, string> text) =>

@@ -134,8 +134,8 @@ internal static class ComparisonText
     /// <summary>Returns the name of a metric, and its better direction if it has one.</summary>
     public static string Caption(Measure measure) =>
         measure.HasDirection
-            ? $"{measure.Name}, {(measure.IsMoreBetter ? "higher" : "lower")} is better"
-            : measure.Name;
+            ? $"{measure.Title}, {(measure.IsMoreBetter ? "higher" : "lower")} is better"
+            : measure.Title;
 
     /// <summary>Returns the tone in which a result is shown.</summary>
     public static Tone ToneOf(Told result) =>

@@ -69,7 +69,7 @@ internal static class IntervalDrawing
                 + Result(row, baseline);
         int bottom = rows.Length * RowHeight;
         html.Raw($"<svg class=\"intervals\" role=\"img\" height=\"{bottom + AxisHeight}\">")
-            .Element("title", $"{measure.Name}, {quantity}: {string.Join("; ", descriptions)}");
+            .Element("title", $"{measure.Title}, {quantity}: {string.Join("; ", descriptions)}");
         DrawTicks(html, scale, bottom);
         html.Raw($"<text class=\"middle quiet\" x=\"50%\" y=\"{bottom + AxisHeight - 5}\">{quantity}</text>");
         foreach ((int index, ComparedValue row) in rows.Index())
