@@ -50,6 +50,10 @@ internal sealed class Arbiter
 
     public int Majority => VoteCount / 2 + 1;
 
+    /// <summary>Whether some running member reaches a majority of the members, including itself.</summary>
+    public bool HasQuorum =>
+        Members.Any(one => one.IsListening && Members.Count(one.Reaches) > Members.Count / 2);
+
     /// <summary>The nodes that hold the seats at the start of a run.</summary>
     public IReadOnlyList<Node> InitialVoters =>
         [.. (IsOnPrimaries ? _groups.Select(group => group.Replicas[0]) : Members).Select(one => one.Node)];

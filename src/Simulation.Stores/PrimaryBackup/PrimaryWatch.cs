@@ -23,6 +23,7 @@ internal sealed class PrimaryWatch
     private readonly DiskCell<Stored> _stored;
     private readonly ProcessTimer _timer;
     private SimTime _heardAt;
+    private bool _isSuspended;
     private SimTime? _failedOverAt;
     private (int Candidate, SimTime At)? _lastGrant;
 
@@ -52,7 +53,7 @@ internal sealed class PrimaryWatch
     public PrimaryRecord Record => _stored.Value.Record;
 
     /// <summary>Whether the primary's lease has expired, or it has missed its probes for too long.</summary>
-    public bool IsDown => Now - _heardAt >= _options.ArbiterTimeout;
+    public bool IsDown => !_isSuspended && Now - _heardAt >= _options.ArbiterTimeout;
 
     /// <summary>Whether a candidate that was just granted an epoch may still report.</summary>
     public bool IsReserved => Now - _lastGrant?.At < Reservation;
@@ -108,6 +109,26 @@ internal sealed class PrimaryWatch
         _stored.Value = _stored.Value with { Promised = claim.Epoch };
         _lastGrant = (claim.Candidate, Now);
         return true;
+    }
+
+    /// <summary>Stops a lease that has not expired from doing so.</summary>
+    public void Suspend()
+    {
+        if (!IsDown)
+        {
+            _isSuspended = true;
+            _timer.Cancel();
+        }
+    }
+
+    /// <summary>Gives a suspended lease its whole time again.</summary>
+    public void Resume()
+    {
+        if (_isSuspended)
+        {
+            (_isSuspended, _heardAt) = (false, Now);
+            _timer.Set(_options.ArbiterTimeout);
+        }
     }
 
     public Opinion ToOpinion(int member, IReadOnlyList<int> seats) =>
