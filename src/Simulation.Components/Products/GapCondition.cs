@@ -178,6 +178,9 @@ internal sealed record WorkloadRun(OperationLevel? ReadLevel, OperationLevel? Wr
     /// <summary>The replicas that its reads ask for, or null for the component's default.</summary>
     public ReadFrom? ReadSource { get; init; }
 
+    /// <summary>Whether the scenario says how many of its requests go to a random replica.</summary>
+    public bool HasRoam { get; init; }
+
     public bool ReadsReplicas => ReadSource is ReadFrom.Replica or ReadFrom.Nearest;
 
     public bool HasReads { get; init; }

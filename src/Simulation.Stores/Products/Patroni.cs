@@ -70,6 +70,8 @@ internal static class Patroni
                 Conditional("Standby clusters.", RoutingGaps.SharedDcs),
                 Unreachable("Cascading replication and replication slots."),
                 RoutingGaps.PatroniWatchdog,
+                RoutingGaps.SynchronousPatroniWatchdog,
+                RoutingGaps.RejoinedPrimary,
                 VisibilityGaps.RestartedPatroniStandby,
                 StoreGaps.PredicateLocks,
                 StoreGaps.Connections,

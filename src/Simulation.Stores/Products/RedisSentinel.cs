@@ -96,7 +96,11 @@ internal static class RedisSentinel
                     StoreGaps.SentinelFailover
                 ),
             ],
-            LeftOut = [Approximation("Scripts, and data types other than single values.")],
+            LeftOut =
+            [
+                Approximation("Scripts, and data types other than single values."),
+                RoutingGaps.RejoinedPrimary,
+            ],
             Offer = _ => RedisServer.Offer,
             Expand = Expand,
         };

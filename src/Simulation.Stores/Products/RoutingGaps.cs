@@ -13,6 +13,8 @@ internal static class RoutingGaps
     /// <summary>Source: Spanner documentation, "Timestamp bounds".</summary>
     private static readonly SimDuration SpannerStalenessMin = 10.Seconds;
 
+    private static readonly string[] Staleness = ["stale_reads", "staleness"];
+
     /// <summary>Source: CockroachDB, <c>kv.dist_sender.proxy.enabled</c>, which is on since version 24.1.</summary>
     public static ModelGap CockroachProxy { get; } =
         ModelGap.Conditional(
@@ -74,7 +76,7 @@ internal static class RoutingGaps
                     && !run.Product!.IsSet("chainingAllowed")
             ) with
             {
-                Names = ["stale_reads", "staleness"],
+                Names = Staleness,
             }
         );
 
@@ -89,21 +91,53 @@ internal static class RoutingGaps
                 Circumstance.LaggingStandbyRead
             ) with
             {
-                Names = ["stale_reads", "staleness"],
+                Names = Staleness,
             }
         );
 
+    /// <summary>Patroni uses a watchdog only if the machine has the device, and runs without one otherwise.</summary>
     public static ModelGap PatroniWatchdog { get; } =
         ModelGap.Conditional(
-            "A primary without a watchdog, which serves after a long pause until Patroni demotes it.",
-            Assumed(
-                "watchdog",
-                "a watchdog stops a paused primary",
+            "A primary without a watchdog, which accepts writes after a long pause until Patroni demotes it.",
+            When(
                 "Without a watchdog, a primary that was replaced during a pause serves stale reads and accepts "
-                    + "writes that are lost, until Patroni's next loop. In the model it served nothing.",
-                "Check that your nodes have a watchdog device",
-                run => run.Outages.Any(outage => IsReplacedDuringPause(run, outage))
+                    + "writes that are lost, until Patroni demotes it. In the model it served nothing.",
+                "If your nodes have a watchdog, which resets the machine, use a crash instead",
+                GapClaims.Durability,
+                run => !IsSynchronous(run) && run.Outages.Any(outage => IsReplacedDuringPause(run, outage))
             )
+        );
+
+    public static ModelGap SynchronousPatroniWatchdog { get; } =
+        ModelGap.Conditional(
+            "The reads that a synchronous primary without a watchdog serves after a long pause.",
+            When(
+                "Without a watchdog, a primary that was replaced during a pause serves stale reads until Patroni "
+                    + "demotes it. In the model it served none.",
+                "If your nodes have a watchdog, which resets the machine, use a crash instead",
+                GapClaims.MonotonicReads,
+                run => IsSynchronous(run) && run.Outages.Any(outage => IsReplacedDuringPause(run, outage))
+            ) with
+            {
+                Names = Staleness,
+            }
+        );
+
+    /// <summary>Source: the recorded readers of Patroni and Redis Sentinel, which return to their own zone.</summary>
+    public static ModelGap RejoinedPrimary { get; } =
+        ModelGap.Conditional(
+            "Readers that move to a former primary when it becomes a standby.",
+            new GapCondition(
+                "A former primary serves its old data as a standby until it has caught up, and real clients that "
+                    + "reconnect or prefer their own zone read from it. The simulated ones kept their standby.",
+                "Set 'roam: 100%' on the workload to read from every standby, or 'roam: 0%' if clients never move",
+                GapClaims.MonotonicReads,
+                run => run.Workloads.Any(KeepsOneStandby) ? FirstRejoin(run) : null
+            )
+            {
+                Names = Staleness,
+                Affects = KeepsOneStandby,
+            }
         );
 
     public static ModelGap ResumedClusterMaster { get; } =
@@ -163,6 +197,24 @@ internal static class RoutingGaps
         {
             Affects = one => one.HasReads,
         };
+
+    private static bool IsSynchronous(ComponentRun run) => run.Product!.Choice("synchronous_mode") != "false";
+
+    private static bool KeepsOneStandby(WorkloadRun workload) =>
+        workload is { IsDirect: true, HasReads: true, ReadsReplicas: true, HasRoam: false };
+
+    /// <summary>Returns when a primary first ran as a standby, unless it had only handed over its role.</summary>
+    private static SimTime? FirstRejoin(ComponentRun run) =>
+        run.FirstEvent(PrimaryBackupStore.Promoted) is null
+        && run.FirstEvent(PrimaryBackupStore.HandedOver) is not null
+            ? null
+            : run
+                .Outages.Where(one =>
+                    one is { WasLeading: true, IsOfReturningPrimary: false } && one.End < run.End
+                )
+                .Select(one => one.End)
+                .Append(run.FirstEvent(PrimaryBackupStore.SteppedDown))
+                .Min();
 
     private static bool IsPromotion(Happening happening) =>
         happening.Name

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Simulation.Results.Running;
 using Simulation.Scenarios.Running;
 using Simulation.Testing;
 
@@ -77,6 +78,30 @@ public sealed class RecordedAgreementTests
         Assert.True(
             missed is [] || run.Gaps.Any(),
             $"Every real run violates {string.Join(" and ", missed)}. No seed does, and the run names no gap."
+        );
+    }
+
+    /// <summary>Both real runs of each recording violate the claim.</summary>
+    [SlowTheory]
+    [InlineData("redis-sentinel-readers-246665", "history(users) is linearizable")]
+    [InlineData("redis-sentinel-readers-246665", "history(users) is monotonic-reads")]
+    [InlineData("redis-sentinel-readers-246665", "max(staleness) < 10s")]
+    [InlineData("patroni-readers-651895", "max(staleness) < 1s")]
+    [InlineData("patroni-readers-651903", "history(users) is monotonic-reads")]
+    [InlineData("patroni-readers-651905", "lost_writes == 0")]
+    [InlineData("patroni-404221", "unavailability < 30s")]
+    public void No_seed_passes_what_the_real_servers_fail(string name, string claim)
+    {
+        string scenario = Recording.All[$"037c65e1/{name}"].Scenario.MustReplace("lost_writes == 0", claim);
+
+        Assert.All(Enumerable.Range(1, Replay.Seeds), seed =>
+            Assert.NotEqual(
+                Judgement.Held,
+                TestScenario
+                    .RunWithNamedModels(TestScenario.Load($"seed: {seed}\n{scenario}")[0])
+                    .Expectations[0]
+                    .Judgement
+            )
         );
     }
 
