@@ -353,8 +353,8 @@ internal static class BrokerProducts
                 ),
                 Approximation("Clients connect only to brokers that have a replica of the queue."),
                 ReportedByComponent(
-                    "A consumer that loses its connection is assumed to wait 5 s before it connects again, which is "
-                        + "the default of the .NET client. Other clients can be back at once."
+                    "A consumer that loses its connection waits 5 s before it connects again, as the .NET client "
+                        + "does. For another client, set 'reconnect-after'."
                 ),
                 Approximation(
                     "A classic queue's write takes as long as a sync. A power failure undoes its last 35 s, which is "

@@ -57,12 +57,8 @@ internal static class KafkaGaps
                 + "the controllers, the client finds a new leader later than a real one, which asks several."
         ),
         Approximation(
-            "Connecting has no separate timeout. Real clients give up after "
+            "Only producers have a separate timeout for connecting. Real consumers also give up after "
                 + "'socket.connection.setup.timeout.ms' (10 s), and so can leave a silent broker sooner."
-        ),
-        Approximation(
-            "TCP retransmits about 5% earlier than Linux does. If a partition ends between the two, the model "
-                + "waits for the next retransmission, and the outage is up to twice as long."
         ),
         Approximation("Transactions bump the producer epoch at every commit, as in KIP-890."),
     ];

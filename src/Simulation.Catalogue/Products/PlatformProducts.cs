@@ -284,10 +284,6 @@ internal static class PlatformProducts
                 Approximation(
                     "The restart delay doubles and has 20% jitter. Flink multiplies it by 1.5 and has 10% jitter."
                 ),
-                ReportedByComponent(
-                    "The job restarts without limit, even without checkpoints. Flink does not restart such a job "
-                        + "by default."
-                ),
                 Approximation(
                     "Checkpoints are full and run one at a time. There are no unaligned checkpoints, savepoints "
                         + "or rescaling."

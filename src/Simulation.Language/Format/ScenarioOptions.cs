@@ -48,7 +48,7 @@ public sealed record ScenarioOptions : IValidatedOptions
     [Option("The duration of the run, in simulated time.", Max = "365d")]
     public required SimDuration Duration { get; init; }
 
-    [Option("The initial period that is excluded from all metrics.")]
+    [Option("The initial period that metrics exclude. Counts such as lost_writes include it.")]
     public SimDuration Warmup { get; init; }
 
     [Option(

@@ -3,8 +3,8 @@ using Simulation.Scenarios.Running;
 namespace Simulation.Results.Running;
 
 /// <summary>
-/// The rule for evidence that all commands share. A failure stays a failure. A run passes only if its faults took
-/// place and its checks saw something. In a sweep, each fault and check needs that in one trial of each design.
+/// The rule for evidence that all commands share. A run passes only if its faults took place and its checks saw
+/// something. In a sweep, each fault and check needs that in one trial of each design.
 /// </summary>
 internal static class EvidenceRule
 {

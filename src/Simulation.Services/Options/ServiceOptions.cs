@@ -145,8 +145,8 @@ internal sealed record ServiceOptions : IValidatedOptions, IConditionalOptions, 
 
     [Option(
         "Whether each write carries the client's idempotency key, so that a retried write applies only once. "
-            + "The last entry of 'calls' must be a store, a database or an event-store. A key-value store "
-            + "recognizes the retries of clients and policies anyway, but not those of a mesh."
+            + "The last entry of 'calls' must be a store, a database or an event-store. Without it, most "
+            + "products apply a retried write again."
     )]
     [Decision]
     public bool Idempotent { get; init; }

@@ -68,8 +68,8 @@ internal static class Cassandra
                     CassandraGaps.ShortHintWindow
                 ),
                 Conditional(
-                    "A read replaces every replica that is slower than usual. Cassandra adds one, and none at "
-                        + "EACH_QUORUM, so more of its reads time out until gossip detects a failure.",
+                    "A slow read asks one more replica even at EACH_QUORUM. Cassandra does not, so more of its "
+                        + "reads at that level time out until gossip detects a failure.",
                     StoreGaps.CassandraEachQuorum
                 ),
                 Approximation(

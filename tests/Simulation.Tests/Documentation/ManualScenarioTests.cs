@@ -12,7 +12,6 @@ public sealed class ManualScenarioTests
         "src/docs/scripts.md",
         "src/docs/protocols.md",
         "src/docs/vary.md",
-        "src/docs/fault-injection.md",
         "src/docs/dotnet-applications.md",
     ];
 

@@ -109,7 +109,7 @@ internal sealed record CheckpointOptions : IValidatedOptions
     public string? Into { get; init; }
 
     [Option(
-        "The interval between checkpoints. If off, the job restarts from the beginning after a failure.",
+        "The interval between checkpoints. If off, a failure ends the job, unless 'restart' is set.",
         Min = "1ms"
     )]
     public SimDuration? Every { get; init; }

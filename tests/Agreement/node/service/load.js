@@ -76,7 +76,7 @@ export class Load {
     let dueMs = 0;
     while (dueMs < this.#schedule.duration * 1000) {
       if (dueMs > this.#clock.ms) {
-        await sleep(dueMs - this.#clock.ms);
+        await sleep(Math.max(0, dueMs - this.#clock.ms));
       }
       this.lateMs.push(this.#clock.ms - dueMs);
       const isWrite = Math.random() * 100 < this.#schedule.design.write_percent;
