@@ -74,6 +74,7 @@ internal static class AgreementPage
 
             {Lines(NoisyAnswerLines(scores))}
 
+            These scores are those of earlier models, whose clients and links have been corrected since.
             Three servers and each client run in their own network namespaces. A generator draws the settings and up to two
             faults. A seed must agree with the first real run.
             Each seed starts its load at another phase of the servers' timers. All other settings are the defaults.
