@@ -22,7 +22,7 @@ internal sealed class StoreScan
     private readonly WriteTable<Entry> _entries = new();
     private readonly List<(Applied Change, Hop Hop, int Origin)> _vanished = [];
 
-    /// <summary>For each acceptance, the position of the one that it was built on. Position 0 is the empty store.</summary>
+    /// <summary>For each acceptance, the position of the one that it was built on, or 0 for none.</summary>
     private readonly List<int> _predecessors = [0];
 
     /// <summary>Scans a store.</summary>
