@@ -23,13 +23,16 @@ internal sealed class ReplicaChoice(
     private readonly KnownPrimary _primary = primary ?? new();
     private ProcessRef? _readLeader;
     private ProcessRef? _writeLeader;
+    private ProcessRef? _avoidedPrimary;
     private SimTime _nextConfirmAt;
-    private ProcessRef[]? _nearestRegion;
     private ReplicaChoice? _regionalView;
     private Dictionary<RequestConsistency, ReplicaChoice>? _viewsByConsistency;
 
     /// <summary>The replicas, nearest first.</summary>
     public IReadOnlyList<ProcessRef> Replicas => candidates;
+
+    private ProcessRef[] NearestRegion =>
+        field ??= Array.FindAll(candidates, one => IsInRegionOfFirst(one, candidates));
 
     private ProcessRef[] EquallyNear =>
         field ??= [
@@ -80,11 +83,23 @@ internal sealed class ReplicaChoice(
             : picked;
 
     /// <summary>Returns the leader for reads or writes, or null if none is needed, known or healthy.</summary>
-    public ProcessRef? KnownLeader(bool isRead) =>
-        (isRead ? _readLeader : _writeLeader) is { } leader
-        && hosts.Check(leader) is HostHealth.Up or HostHealth.Unconfirmed
+    public ProcessRef? KnownLeader(bool isRead)
+    {
+        // A reader that wants the nearest standby returns to a former primary, which may still have old data.
+        if (isRead && _avoidedPrimary is { } former && !IsLeading(former) && hosts.AnswersHeartbeats(former))
+        {
+            _readLeader = _avoidedPrimary = null;
+        }
+
+        return
+            (isRead ? _readLeader : _writeLeader) is { } leader
+            && hosts.Check(leader) is HostHealth.Up or HostHealth.Unconfirmed
             ? leader
             : null;
+    }
+
+    /// <summary>Records that a replica redirected a read. A primary does so if the read asks for a standby.</summary>
+    public void OnReadRedirected(ProcessRef source) => _avoidedPrimary ??= IsLeading(source) ? source : null;
 
     /// <summary>
     /// Returns the nearest healthy replica. The clients of a replica that is down move to different ones of its equally
@@ -138,12 +153,25 @@ internal sealed class ReplicaChoice(
     {
         if (hosts.AreAllUp)
         {
-            return isLocal ? _nearestRegion ??= InRegionOfFirst(candidates) : candidates;
+            return isLocal ? NearestRegion : candidates;
         }
 
-        HostHealth best = candidates.Min(hosts.Check);
-        ProcessRef[] healthiest = Array.FindAll(candidates, replica => hosts.Check(replica) == best);
-        return isLocal ? InRegionOfFirst(healthiest) : healthiest;
+        HostHealth best = HostHealth.Down;
+        foreach (ProcessRef replica in candidates)
+        {
+            best = (HostHealth)Math.Min((int)best, (int)hosts.Check(replica));
+        }
+
+        List<ProcessRef> healthiest = new(candidates.Length);
+        foreach (ProcessRef replica in candidates)
+        {
+            if (hosts.Check(replica) == best && (!isLocal || IsInRegionOfFirst(replica, healthiest)))
+            {
+                healthiest.Add(replica);
+            }
+        }
+
+        return healthiest;
     }
 
     /// <summary>Records the replica that served a request. After a redirect, that replica is the leader.</summary>
@@ -206,10 +234,10 @@ internal sealed class ReplicaChoice(
         }
     }
 
-    private static ProcessRef[] InRegionOfFirst(ProcessRef[] replicas) =>
-        Array.FindAll(replicas, replica =>
-            string.Equals(replica.Node.Place.Region, replicas[0].Node.Place.Region, StringComparison.Ordinal)
-        );
+    private static bool IsLeading(ProcessRef replica) => replica.World.Roles.IsLeading(replica);
+
+    private static bool IsInRegionOfFirst(ProcessRef replica, IReadOnlyList<ProcessRef> replicas) =>
+        replicas.Count == 0 || replica.Node.Place.Region == replicas[0].Node.Place.Region;
 
     /// <summary>Returns one of the replicas that are as healthy as a given one. The index wraps around.</summary>
     private ProcessRef PickAmong(ProcessRef[] replicas, ProcessRef like, int index)

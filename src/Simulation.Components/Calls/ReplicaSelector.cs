@@ -183,6 +183,11 @@ internal sealed class ReplicaSelector(
         {
             case RedirectCause.NotLeader:
                 call.NeedsLeader = true;
+                if (call.IsRead)
+                {
+                    group.OnReadRedirected(source);
+                }
+
                 break;
             case RedirectCause.WrongShard:
                 ProcessRef first = group.PickFirst(call.IsRead);

@@ -28,6 +28,9 @@ internal enum Circumstance
     /// <summary>A standby restarted while it could not reach a majority of the arbiter.</summary>
     StandbyRestartedWithoutArbiter,
 
+    /// <summary>A primary stepped down while it could not reach a running standby.</summary>
+    SteppedDownCutOff,
+
     /// <summary>A standby served a read that had neither a session nor a bound on its staleness.</summary>
     WeakStandbyRead,
 

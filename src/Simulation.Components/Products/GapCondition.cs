@@ -97,6 +97,9 @@ internal enum GapClaims
     /// <summary>The consistency models under which a client's reads never go back in time.</summary>
     MonotonicReads,
 
+    /// <summary>Those models, and the ones under which a client sees its own writes.</summary>
+    FreshReads,
+
     /// <summary>Only upper bounds on <see cref="GapCondition.Names"/>, whose real values are higher.</summary>
     UpperBounds,
 
@@ -177,9 +180,6 @@ internal sealed record WorkloadRun(OperationLevel? ReadLevel, OperationLevel? Wr
 
     /// <summary>The replicas that its reads ask for, or null for the component's default.</summary>
     public ReadFrom? ReadSource { get; init; }
-
-    /// <summary>Whether the scenario says how many of its requests go to a random replica.</summary>
-    public bool HasRoam { get; init; }
 
     public bool ReadsReplicas => ReadSource is ReadFrom.Replica or ReadFrom.Nearest;
 

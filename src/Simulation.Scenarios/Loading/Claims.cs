@@ -87,6 +87,8 @@ internal static class Claims
         bool toleratesLoss = models.All(model =>
             LossTolerantModels.Any(one => ConsistencyModels.Implies(ConsistencyModels.Find(one)!, model))
         );
+        bool AnyImplies(string name) =>
+            models.Any(model => ConsistencyModels.Implies(model, ConsistencyModels.Find(name)!));
 
         return new()
         {
@@ -96,9 +98,8 @@ internal static class Claims
             Better = Better.Lower,
             Bounds = Bounds.Upper,
             IsOfOwnData = models.All(model => model.Scope != ModelScope.Messages),
-            NeedsMonotonicReads = models.Any(model =>
-                ConsistencyModels.Implies(model, ConsistencyModels.Find("monotonic-reads")!)
-            ),
+            NeedsMonotonicReads = AnyImplies("monotonic-reads"),
+            NeedsOwnWrites = AnyImplies("read-your-writes"),
         };
     }
 

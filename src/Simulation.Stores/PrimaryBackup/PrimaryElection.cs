@@ -1,4 +1,5 @@
 using Simulation.Components;
+using Simulation.Components.Products;
 using Simulation.Components.Waits;
 using Simulation.Kernel;
 using Simulation.Kernel.Nodes;
@@ -110,6 +111,10 @@ internal abstract class PrimaryElection
         if (wasPrimary)
         {
             Context.Announce(PrimaryBackupStore.SteppedDown, $"epoch {Self.Epoch}");
+            if (Self.Group.Replicas.Any(one => one.IsListening && !Context.Address.Reaches(one)))
+            {
+                CircumstanceLog.Record(Context.Address, Circumstance.SteppedDownCutOff);
+            }
         }
 
         Self.Group.Obstacles.Clear(Self.Index);

@@ -39,7 +39,7 @@ internal static class MongoReadGaps
                 "By default, a MongoDB secondary returns what it has, which can be stale. With 'protocol: raft', "
                     + "the model's secondaries first caught up with the primary.",
                 "Write 'product: mongodb', or set 'reads.level: local'",
-                GapClaims.MonotonicReads,
+                GapClaims.FreshReads,
                 run => HasCurrentSecondaries(run) ? SimTime.Zero : null
             )
             {

@@ -96,11 +96,7 @@ internal static class RedisSentinel
                     StoreGaps.SentinelFailover
                 ),
             ],
-            LeftOut =
-            [
-                Approximation("Scripts, and data types other than single values."),
-                RoutingGaps.RejoinedPrimary,
-            ],
+            LeftOut = [Approximation("Scripts, and data types other than single values.")],
             Offer = _ => RedisServer.Offer,
             Expand = Expand,
         };

@@ -115,28 +115,11 @@ internal static class RoutingGaps
                 "Without a watchdog, a primary that was replaced during a pause serves stale reads until Patroni "
                     + "demotes it. In the model it served none.",
                 "If your nodes have a watchdog, which resets the machine, use a crash instead",
-                GapClaims.MonotonicReads,
+                GapClaims.FreshReads,
                 run => IsSynchronous(run) && run.Outages.Any(outage => IsReplacedDuringPause(run, outage))
             ) with
             {
                 Names = Staleness,
-            }
-        );
-
-    /// <summary>Source: the recorded readers of Patroni and Redis Sentinel, which return to their own zone.</summary>
-    public static ModelGap RejoinedPrimary { get; } =
-        ModelGap.Conditional(
-            "Readers that move to a former primary when it becomes a standby.",
-            new GapCondition(
-                "A former primary serves its old data as a standby until it has caught up, and real clients that "
-                    + "reconnect or prefer their own zone read from it. The simulated ones kept their standby.",
-                "Set 'roam: 100%' on the workload to read from every standby, or 'roam: 0%' if clients never move",
-                GapClaims.MonotonicReads,
-                run => run.Workloads.Any(KeepsOneStandby) ? FirstRejoin(run) : null
-            )
-            {
-                Names = Staleness,
-                Affects = KeepsOneStandby,
             }
         );
 
@@ -199,22 +182,6 @@ internal static class RoutingGaps
         };
 
     private static bool IsSynchronous(ComponentRun run) => run.Product!.Choice("synchronous_mode") != "false";
-
-    private static bool KeepsOneStandby(WorkloadRun workload) =>
-        workload is { IsDirect: true, HasReads: true, ReadsReplicas: true, HasRoam: false };
-
-    /// <summary>Returns when a primary first ran as a standby, unless it had only handed over its role.</summary>
-    private static SimTime? FirstRejoin(ComponentRun run) =>
-        run.FirstEvent(PrimaryBackupStore.Promoted) is null
-        && run.FirstEvent(PrimaryBackupStore.HandedOver) is not null
-            ? null
-            : run
-                .Outages.Where(one =>
-                    one is { WasLeading: true, IsOfReturningPrimary: false } && one.End < run.End
-                )
-                .Select(one => one.End)
-                .Append(run.FirstEvent(PrimaryBackupStore.SteppedDown))
-                .Min();
 
     private static bool IsPromotion(Happening happening) =>
         happening.Name

@@ -30,6 +30,27 @@ internal static class VisibilityGaps
             }
         );
 
+    /// <summary>Source: the recorded readers of Patroni.</summary>
+    public static ModelGap DemotedPatroniPrimary { get; } =
+        ModelGap.Conditional(
+            "The restart of a primary that is demoted during a partition.",
+            new GapCondition(
+                "A Patroni primary that is demoted during a partition restarts only when its connections to the "
+                    + "standbys end, and then serves its old data for some seconds. In the model it became a "
+                    + "standby at once.",
+                "Read from the primary, or crash it instead",
+                GapClaims.FreshReads,
+                run =>
+                    run.Met(Circumstance.WeakStandbyRead)
+                        ? run.FirstTimeOf(Circumstance.SteppedDownCutOff)
+                        : null
+            )
+            {
+                Names = ["stale_reads", "staleness"],
+                Affects = one => one.HasReads && (one.ReadsReplicas || !one.IsDirect),
+            }
+        );
+
     public static ModelGap CassandraHintThrottle { get; } =
         ModelGap.Conditional(
             "The throttle on the delivery of hints.",

@@ -88,6 +88,7 @@ public sealed class RecordedAgreementTests
     [InlineData("redis-sentinel-readers-246665", "max(staleness) < 10s")]
     [InlineData("patroni-readers-651895", "max(staleness) < 1s")]
     [InlineData("patroni-readers-651903", "history(users) is monotonic-reads")]
+    [InlineData("patroni-readers-651903", "history(users) is read-your-writes")]
     [InlineData("patroni-readers-651905", "lost_writes == 0")]
     [InlineData("patroni-404221", "unavailability < 30s")]
     public void No_seed_passes_what_the_real_servers_fail(string name, string claim)
