@@ -190,13 +190,10 @@ internal abstract partial class LoadClient<TOpen>(Workload workload, int number)
     protected virtual void Dispatch(TOpen open) => TargetOf(open).Dispatch(open);
 
     /// <summary>Returns the state of an idle session.</summary>
-    protected TOpen TakeFromPool()
-    {
-        if (_operationPool.TryPop(out TOpen? idle))
-        {
-            return idle;
-        }
+    protected TOpen TakeFromPool() => _operationPool.TryPop(out TOpen? idle) ? idle : CreateOperation();
 
+    private TOpen CreateOperation()
+    {
         TOpen open = null!;
         open = Create(CreateTimer("operation", () => TargetOf(open).OnDue(open)));
         open.Target = DefaultTarget;

@@ -75,13 +75,15 @@ internal sealed class CacheAssumptions(CacheLayout layout, ProcessRef applicatio
             OnRead(request.Consistency);
         }
 
-        Network network = application.World.Network;
-        if (!network.HasRules)
+        if (application.World.Network.HasRules)
         {
-            return;
+            CheckRelay(caller, layout.ReplicasOf(request.Key));
         }
+    }
 
-        IReadOnlyList<ProcessRef> holders = layout.ReplicasOf(request.Key);
+    private void CheckRelay(ProcessRef caller, IReadOnlyList<ProcessRef> holders)
+    {
+        Network network = application.World.Network;
         if (
             !holders.Any(holder => network.Connects(caller, holder))
             && holders.Any(holder => network.Connects(application, holder))

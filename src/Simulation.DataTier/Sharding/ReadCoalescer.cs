@@ -48,8 +48,10 @@ internal sealed class ReadCoalescer(bool isEnabled)
     }
 
     /// <summary>Removes and returns the reads that joined an operation.</summary>
-    public List<ShardRequest> TakeJoinedReads(int operation) =>
-        _joinedReads.Remove(operation, out List<ShardRequest>? followers) ? followers : [];
+    public IReadOnlyList<ShardRequest> TakeJoinedReads(int operation) =>
+        _joinedReads.Remove(operation, out List<ShardRequest>? followers)
+            ? followers
+            : Array.Empty<ShardRequest>();
 
     private static (int, string, RequestConsistency?, bool) KeyOf(in ShardRequest request) =>
         (request.Shard, request.Request.Key, request.Request.Consistency, request.Request.NilMeansAbsent);

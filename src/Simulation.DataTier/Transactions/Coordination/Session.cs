@@ -299,7 +299,18 @@ internal sealed class Session(TransactionStart start, int client)
     public void Remove(ParticipantState part) => _participants.Remove(part);
 
     /// <summary>Returns a shard's participant state, or null if it has none.</summary>
-    public ParticipantState? Find(int shard) => _participants.Find(part => part.Shard == shard);
+    public ParticipantState? Find(int shard)
+    {
+        foreach (ParticipantState part in _participants)
+        {
+            if (part.Shard == shard)
+            {
+                return part;
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>The participant with a one-phase commit in flight, or null for none.</summary>
     public ParticipantState? OnePhaseParticipant =>
