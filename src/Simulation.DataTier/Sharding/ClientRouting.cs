@@ -8,6 +8,7 @@ namespace Simulation.DataTier.Sharding;
 internal sealed class ClientRouting(ShardedStore store)
 {
     private readonly HashSet<ProcessRef> _shardAwareClients = [];
+    private (ShardMap? Map, bool HasOneShard) _latest;
 
     /// <summary>
     /// Returns the route of a client. With client routing, a workload's client names the shard in each request.
@@ -62,9 +63,18 @@ internal sealed class ClientRouting(ShardedStore store)
         };
 
     /// <summary>Whether the client would discard a map that has one shard, and with it the leader.</summary>
-    private bool IsForgotten(ShardMap map) =>
-        store.Plan.Routing != RoutingRule.Client
-        && Enumerable.Range(0, map.PartitionCount).All(part => map.OwnerOf(part) == map.OwnerOf(0));
+    private bool IsForgotten(ShardMap map)
+    {
+        if (!ReferenceEquals(_latest.Map, map))
+        {
+            _latest = (
+                map,
+                Enumerable.Range(0, map.PartitionCount).Select(map.OwnerOf).Distinct().Count() == 1
+            );
+        }
+
+        return store.Plan.Routing != RoutingRule.Client && _latest.HasOneShard;
+    }
 
     private sealed class Directory(ShardedStore store, ShardMap map) : IShardDirectory
     {
