@@ -199,6 +199,7 @@ internal sealed class CompareCommand : Command
             ),
             run => selected.Select(run) with { Written = WrittenRun.Of(run) }
         );
+        builder.ExpectSectionsAfter(OverviewParts.AsWritten);
         if (sampler.AddSeeds(ChooseSeeds(parsed, _seeds.Read(parsed), inputs, files)) is { } invalid)
         {
             invalid.PrintProblems(_shell);

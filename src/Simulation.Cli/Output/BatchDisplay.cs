@@ -87,8 +87,17 @@ internal sealed class BatchDisplay(Shell shell, bool hasBar) : IProgress<BatchPr
         }
 
         _pace = pace;
-        return now - pace.StartedAt >= MeasuringTimeMin ? pace.SecondsLeft(now, done, progress.Total) : null;
+        return now - pace.StartedAt >= MeasuringTimeMin
+            ? pace.SecondsLeft(now, done, progress.Total) / SpeedUpAfter(now - _firstReportAt.Value)
+            : null;
     }
+
+    /// <summary>Returns how much faster the rest of a command is expected to run than its recent part.</summary>
+    /// <remarks>
+    /// At the first estimate, the code runs one to four times as slowly as it will when it is optimized. So half of
+    /// that estimate is within a factor of two. The correction then fades.
+    /// </remarks>
+    private static double SpeedUpAfter(TimeSpan measured) => 1 + ((WarmUp + MeasuringTimeMin) / measured);
 
     /// <summary>Prints the note once, and again whenever the estimate doubles or halves.</summary>
     private void Announce(int runs, double elapsed, double left)

@@ -12,7 +12,7 @@ namespace Simulation.Experiments.Overviews;
 /// <param name="hasChart">Whether to also measure the loads that only the chart needs.</param>
 internal sealed class CapacitySection(OverviewDesigns designs, bool hasChart)
 {
-    private const int TypicalRuns = 8;
+    public const int TypicalRuns = 8;
 
     private static readonly CapacityOptions Options = new(null, null, null, null) { IsRough = true };
 

@@ -30,12 +30,26 @@ internal sealed class OverviewBuilder(
     OverviewParts parts
 )
 {
+    /// <summary>The usual number of runs for one design.</summary>
+    private static readonly (OverviewParts Part, int Count)[] TypicalRuns =
+    [
+        (OverviewParts.Guarantees, GuaranteeSection.SeedCount),
+        (OverviewParts.Capacity, CapacitySection.TypicalRuns),
+        (OverviewParts.Failures, 8),
+    ];
+
     private readonly WrittenSection _written = new([
         .. files.SelectMany(file => file.Scenario.Runs, (_, run) => run.Scenario!),
     ]);
 
     /// <summary>The metrics that the runs as written must measure.</summary>
     public IEnumerable<MetricRequest> Requests => _written.Requests;
+
+    /// <summary>Counts the sections after one in the progress, so that its estimate is of the whole table.</summary>
+    public void ExpectSectionsAfter(OverviewParts part) =>
+        runner.LaterCount =
+            TypicalRuns.Where(one => one.Part > part && parts.HasFlag(one.Part)).Sum(one => one.Count)
+            * files.Sum(file => file.Scenario.Runs.DistinctBy(CellOf, StringComparer.Ordinal).Count());
 
     /// <summary>Returns the columns.</summary>
     /// <param name="inputs">The runs of each file, by seed and then by matrix cell.</param>
@@ -57,6 +71,7 @@ internal sealed class OverviewBuilder(
         {
             if (parts.HasFlag(part))
             {
+                ExpectSectionsAfter(part == OverviewParts.AsWritten ? OverviewParts.All : part);
                 overview = overview with { Sections = [.. overview.Sections, run()] };
                 finished(overview);
             }
@@ -85,6 +100,8 @@ internal sealed class OverviewBuilder(
         };
     }
 
+    private static string CellOf(PlannedRun run) => string.Join('\n', run.Cell);
+
     private static string? AdviceFor(IReadOnlyList<OverviewDesign> designs)
     {
         string?[] lacking =
@@ -108,7 +125,7 @@ internal sealed class OverviewBuilder(
         [
             .. SeedSeries
                 .Load(laboratory, file.Source, seeds)
-                .Runs.GroupBy(run => string.Join('\n', run.Cell), StringComparer.Ordinal)
+                .Runs.GroupBy(CellOf, StringComparer.Ordinal)
                 .Select(same => same.ToArray()),
         ];
         string[] varied = file.VariedKeys;

@@ -60,6 +60,9 @@ internal sealed class BatchRunner(StopRule stop)
     /// <summary>The expected number of runs in all batches, for the progress.</summary>
     public int ExpectedCount { get; set; }
 
+    /// <summary>The expected number of runs of later experiments, which have not planned theirs yet.</summary>
+    public int LaterCount { get; set; }
+
     /// <summary>Expects a number of runs after those of the batches so far, instead of any earlier guess.</summary>
     public void ExpectMore(int count) => ExpectedCount = _plannedCount + count;
 
@@ -177,7 +180,7 @@ internal sealed class BatchRunner(StopRule stop)
         lock (_progressLock)
         {
             _fractionByRun[index] = fraction;
-            int total = Math.Max(ExpectedCount, Math.Max(_plannedCount, 1));
+            int total = Math.Max(ExpectedCount, Math.Max(_plannedCount, 1)) + LaterCount;
             Progress.Report(new(_doneCount, _fractionByRun.Values.Sum(), total, _lastVerdict ?? label));
         }
     }

@@ -39,10 +39,10 @@ public sealed class TimeEstimateTests : IDisposable
         [.. _error.ToString().Split('\n').Where(line => line.Contains("roughly", StringComparison.Ordinal))];
 
     [Theory]
-    [InlineData(1, 60, "needs roughly 60 seconds.")]
-    [InlineData(20, 30, "needs about 20 runs, or roughly 10 minutes.")]
-    [InlineData(100, 180, "needs about 100 runs, or roughly 5 hours.")]
-    public void A_long_command_prints_its_runs_times_their_measured_duration_once(
+    [InlineData(1, 120, "needs roughly 60 seconds.")]
+    [InlineData(20, 30, "needs about 20 runs, or roughly 5 minutes.")]
+    [InlineData(100, 288, "needs about 100 runs, or roughly 4 hours.")]
+    public void A_long_command_prints_half_the_time_that_its_first_seconds_suggest_once(
         int runs,
         int secondsPerRun,
         string note
@@ -83,13 +83,13 @@ public sealed class TimeEstimateTests : IDisposable
         BatchDisplay display = new(_shell, hasBar: false);
 
         Advance(display, until: 10, runs: 12, time => time / 10);
-        Advance(display, until: 20, runs: 18, time => time / 10);
+        Advance(display, until: 20, runs: 13, time => time / 10);
         Advance(display, until: 30, runs: 30, time => time / 10);
 
         Assert.Collection(
             Notes,
-            first => Assert.Contains("12 runs, or roughly 2 minutes", first, StringComparison.Ordinal),
-            second => Assert.Contains("30 runs, or roughly 5 minutes", second, StringComparison.Ordinal)
+            first => Assert.Contains("12 runs, or roughly 60 seconds", first, StringComparison.Ordinal),
+            second => Assert.Contains("30 runs, or roughly 4 minutes", second, StringComparison.Ordinal)
         );
     }
 
@@ -101,8 +101,34 @@ public sealed class TimeEstimateTests : IDisposable
             time < 10 ? time : 10 + (5 * (time - 10))
         );
 
-        Assert.Contains("roughly 10 minutes", Notes[0], StringComparison.Ordinal);
+        Assert.Contains("roughly 5 minutes", Notes[0], StringComparison.Ordinal);
         Assert.Matches("roughly [234] minutes", Notes[^1]);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3.5)]
+    public void Every_note_is_within_a_factor_of_two_if_the_first_seconds_are_slower(double factor)
+    {
+        // The runs take 20 minutes, of which the first five seconds are slow.
+        Advance(new(_shell, hasBar: false), until: 1190, runs: 1200, time =>
+            time < 5 ? time / factor : time - 5 + (5 / factor)
+        );
+
+        Assert.NotEmpty(Notes);
+        Assert.All(Notes, note => Assert.Matches("roughly [123][0-9] minutes", note));
+    }
+
+    [Fact]
+    public void The_estimate_of_a_table_counts_the_runs_of_its_later_sections()
+    {
+        _shell.EstimateClock = () => TimeSpan.FromSeconds(_seconds++);
+
+        CommandLine.Run(["compare", "-", "--only", "capacity"], _shell, Laboratory.Create());
+
+        // Five seeds as written, and a typical search of eight runs.
+        Assert.Contains("about 13 runs", Notes[0], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -114,7 +140,7 @@ public sealed class TimeEstimateTests : IDisposable
 
         display.Report(new(0, 0, 18, "first"));
 
-        Assert.Contains("0/18  3 minutes left  first", _error.ToString(), StringComparison.Ordinal);
+        Assert.Contains("0/18  2 minutes left  first", _error.ToString(), StringComparison.Ordinal);
     }
 
     [Theory]
