@@ -20,8 +20,9 @@ internal sealed record StaleReadsResult(int Reads, int Unknown, IReadOnlyList<St
 
 /// <summary>
 /// Finds stale reads from the client history alone. A read is stale if another write began after the write of
-/// its value completed, and was acknowledged before the read began. This is a lower bound on the true
-/// staleness. A read of an absent key is attributed to the latest delete that it could have observed.
+/// its value completed, and was acknowledged before the read began. A write without a reply has completed once a read
+/// has returned it. This is a lower bound on the true staleness. A read of an absent key is attributed to the latest
+/// delete that it could have observed.
 /// </summary>
 /// <remarks>
 /// Source: Golab, Li and Shah, "Analyzing Consistency Properties for Fun and Profit", PODC 2011.
@@ -29,7 +30,8 @@ internal sealed record StaleReadsResult(int Reads, int Unknown, IReadOnlyList<St
 internal static class StaleReads
 {
     /// <summary>Checks all successful reads in O(n log n).</summary>
-    public static StaleReadsResult Find(History history)
+    /// <param name="truth">Returns when the store accepted the writes without a reply, which only refines ages.</param>
+    public static StaleReadsResult Find(History history, Func<GroundTruth?>? truth = null)
     {
         if (!history.Has(Functions.Read) && !history.Has(Functions.Get))
         {
@@ -65,10 +67,29 @@ internal static class StaleReads
             writes.ComputeSuffixMinimums();
         }
 
-        return CheckReads(history, byKey);
+        return CheckReads(history, byKey, new(() => LastAcceptances(history, truth?.Invoke())));
     }
 
-    private static StaleReadsResult CheckReads(History history, Dictionary<string, Writes> byKey)
+    /// <summary>Returns when a replica last accepted each write that got no reply.</summary>
+    private static Dictionary<int, SimTime> LastAcceptances(History history, GroundTruth? truth)
+    {
+        HashSet<int> open = [.. history.Lend().Where(HasNoReply).Select(one => one.Index)];
+        Dictionary<int, SimTime> times = [];
+        foreach (
+            Applied change in truth?.Changes.Where(one => one.IsAcceptance && open.Contains(one.Write)) ?? []
+        )
+        {
+            times[change.Write] = change.Time;
+        }
+
+        return times;
+    }
+
+    private static StaleReadsResult CheckReads(
+        History history,
+        Dictionary<string, Writes> byKey,
+        Lazy<Dictionary<int, SimTime>> acceptances
+    )
     {
         List<StaleRead> stale = [];
         int reads = 0;
@@ -91,12 +112,24 @@ internal static class StaleReads
                 && overwrite.CompletedOrder < read.InvokedOrder
             )
             {
+                if (
+                    source?.OpenWrite is { } open
+                    && acceptances.Value.TryGetValue(open, out SimTime accepted)
+                    && writes.FirstAfter(accepted) is { } earlier
+                    && earlier.Completed < overwrite.Completed
+                )
+                {
+                    overwrite = earlier;
+                }
+
                 stale.Add(new StaleRead(read.Keep(), overwrite.Index, read.Invoked - overwrite.Completed));
             }
         }
 
         return new StaleReadsResult(reads, unknown, stale);
     }
+
+    private static bool HasNoReply(Operation operation) => operation.CompletedOrder == int.MaxValue;
 
     private static bool IsRead(Operation operation) =>
         operation is { Outcome: Outcome.Succeeded, Function: Functions.Read or Functions.Get };
@@ -116,11 +149,16 @@ internal static class StaleReads
     /// <summary>The writes to one key, stored compactly because a run can have millions.</summary>
     private sealed class Writes
     {
+        /// <summary>Finds no equal write, so that a search ends after all writes of the same time.</summary>
+        private static readonly Comparer<Write> ByInvocation = Comparer<Write>.Create(
+            (one, sought) => one.Invoked <= sought.Invoked ? -1 : 1
+        );
+
         private readonly Dictionary<Value, Source> _sourceByValue = [];
         private readonly List<Write> _acknowledgedWrites = [];
 
-        /// <summary>Each delete's invocation, with the last completion among it and the earlier deletes.</summary>
-        private List<(int InvokedOrder, int LastCompletedOrder)>? _deletes;
+        /// <summary>The deletes, or null if there are none.</summary>
+        private Deletes? _deletes;
         private bool _isPreloaded;
 
         /// <summary>
@@ -133,8 +171,7 @@ internal static class StaleReads
             if (operation.Function == Functions.Delete)
             {
                 _isPreloaded = value == Value.Missing;
-                int earlier = _deletes?[^1].LastCompletedOrder ?? -1;
-                (_deletes ??= []).Add((operation.InvokedOrder, Math.Max(earlier, operation.CompletedOrder)));
+                (_deletes ??= new()).Add(operation);
             }
             else
             {
@@ -148,26 +185,36 @@ internal static class StaleReads
                     {
                         IsAmbiguous = true,
                     }
-                    : new Source(operation.CompletedOrder, IsAmbiguous: false);
+                    : new Source(operation.CompletedOrder, IsAmbiguous: false)
+                    {
+                        OpenWrite = HasNoReply(operation) ? operation.Index : null,
+                    };
             }
 
-            if (operation.CompletedOrder != int.MaxValue)
+            if (!HasNoReply(operation))
             {
                 _acknowledgedWrites.Add(
                     new Write(
                         operation.Index,
                         operation.InvokedOrder,
                         operation.CompletedOrder,
+                        operation.Invoked,
                         operation.Completed!.Value
                     )
                 );
             }
         }
 
+        /// <summary>Returns the write that a read returned. The reads must come in order of invocation.</summary>
         public Source? SourceOf(Operation read)
         {
             if (_sourceByValue.TryGetValue(read.Result, out Source source))
             {
+                if (source.OpenWrite is not null && read.CompletedOrder < source.CompletedOrder)
+                {
+                    _sourceByValue[read.Result] = source with { CompletedOrder = read.CompletedOrder };
+                }
+
                 return _deletes is not null && IsUnset(read.Result)
                     ? source with
                     {
@@ -176,13 +223,19 @@ internal static class StaleReads
                     : source;
             }
 
-            int count =
-                _deletes is not null && (_isPreloaded ? read.Result == Value.Missing : IsUnset(read.Result))
-                    ? ~_deletes.BinarySearch((read.CompletedOrder, -1))
-                    : 0;
-            return count == 0
-                ? null
-                : new Source(_deletes![count - 1].LastCompletedOrder, IsAmbiguous: false);
+            if (_deletes is null || !(_isPreloaded ? read.Result == Value.Missing : IsUnset(read.Result)))
+            {
+                return null;
+            }
+
+            int last = _deletes.LastCompletionFor(read);
+            if ((last < 0 && _isPreloaded) || FirstAfter(last)?.CompletedOrder < read.InvokedOrder)
+            {
+                _deletes.CompleteOneBy(read);
+                last = _deletes.LastCompletionFor(read);
+            }
+
+            return last < 0 ? null : new Source(last, IsAmbiguous: false);
         }
 
         public void ComputeSuffixMinimums()
@@ -197,6 +250,12 @@ internal static class StaleReads
                 _firstCompletedFrom[index] = earliest;
             }
         }
+
+        /// <summary>Returns the first write to be acknowledged among those invoked after a time.</summary>
+        public Write? FirstAfter(SimTime time) =>
+            FirstFrom(
+                ~_acknowledgedWrites.BinarySearch(default(Write) with { Invoked = time }, ByInvocation)
+            );
 
         /// <summary>Returns the first write to be acknowledged among those invoked after an event.</summary>
         public Write? FirstAfter(int completedOrder)
@@ -216,13 +275,63 @@ internal static class StaleReads
                 }
             }
 
-            return low < _acknowledgedWrites.Count ? _acknowledgedWrites[_firstCompletedFrom[low]] : null;
+            return FirstFrom(low);
         }
+
+        private Write? FirstFrom(int index) =>
+            index < _acknowledgedWrites.Count ? _acknowledgedWrites[_firstCompletedFrom[index]] : null;
     }
 
     /// <summary>The first write of a value, and whether the value was written again.</summary>
-    private readonly record struct Source(int CompletedOrder, bool IsAmbiguous);
+    private readonly record struct Source(int CompletedOrder, bool IsAmbiguous)
+    {
+        /// <summary>The index of the write if it got no reply, and otherwise null.</summary>
+        public int? OpenWrite { get; init; }
+    }
+
+    /// <summary>The deletes of one key. One without a reply takes effect once, as late as possible.</summary>
+    private sealed class Deletes
+    {
+        /// <summary>Each acknowledged one's invocation, with the last completion among it and earlier ones.</summary>
+        private readonly List<(int InvokedOrder, int LastCompletedOrder)> _acknowledged = [];
+        private readonly Queue<int> _openInvocations = [];
+        private int _lastSeenOrder = -1;
+
+        public void Add(Operation delete)
+        {
+            if (HasNoReply(delete))
+            {
+                _openInvocations.Enqueue(delete.InvokedOrder);
+                return;
+            }
+
+            int earlier = _acknowledged is [.., var last] ? last.LastCompletedOrder : -1;
+            _acknowledged.Add((delete.InvokedOrder, Math.Max(earlier, delete.CompletedOrder)));
+        }
+
+        /// <summary>Returns the last completion of a delete that a read can have observed, or -1.</summary>
+        public int LastCompletionFor(Operation read) =>
+            ~_acknowledged.BinarySearch((read.CompletedOrder, -1)) is > 0 and var count
+                ? Math.Max(_acknowledged[count - 1].LastCompletedOrder, _lastSeenOrder)
+                : _lastSeenOrder;
+
+        /// <summary>Explains a read by a delete without a reply, if one is left.</summary>
+        public void CompleteOneBy(Operation read)
+        {
+            if (_openInvocations.TryPeek(out int invoked) && invoked < read.CompletedOrder)
+            {
+                _openInvocations.Dequeue();
+                _lastSeenOrder = Math.Max(_lastSeenOrder, read.CompletedOrder);
+            }
+        }
+    }
 
     /// <summary>An acknowledged write.</summary>
-    private readonly record struct Write(int Index, int InvokedOrder, int CompletedOrder, SimTime Completed);
+    private readonly record struct Write(
+        int Index,
+        int InvokedOrder,
+        int CompletedOrder,
+        SimTime Invoked,
+        SimTime Completed
+    );
 }

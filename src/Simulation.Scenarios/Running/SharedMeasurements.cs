@@ -16,8 +16,15 @@ internal sealed class SharedMeasurements
     private readonly Dictionary<(object, GroundTruth?, string), WriteFates> _fates = [];
 
     /// <summary>Returns the stale reads of all workloads in a history.</summary>
-    public StaleRead[] StaleReadsOf(History whole) =>
-        Once(_reads, whole.Operations, () => [.. StaleReads.Find(whole).Stale, .. MissedAdds.Find(whole)]);
+    public StaleRead[] StaleReadsOf(WorkloadRecord run) =>
+        Once(_reads, run.Whole.Operations, () =>
+            [
+                .. StaleReads
+                    .Find(run.Whole, () => run.Truth is { } truth ? run.ByOperation(truth) : null)
+                    .Stale,
+                .. MissedAdds.Find(run.Whole),
+            ]
+        );
 
     /// <summary>Returns the stale queries of all workloads in a history.</summary>
     public QueryStalenessResult QueriesOf(History whole) =>
