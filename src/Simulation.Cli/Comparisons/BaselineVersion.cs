@@ -2,6 +2,7 @@ using System.CommandLine;
 using Simulation.Experiments.Comparisons;
 using Simulation.Experiments.Lab;
 using Simulation.Reports;
+using Simulation.Reports.Files;
 using Simulation.Results.Running;
 
 namespace Simulation.Cli.Comparisons;
@@ -62,7 +63,17 @@ internal static class BaselineVersion
 
         // Only a copy is replaced. A file in a folder of results belongs to the run that wrote it.
         bool isCopy = stored.Name == stored.ResultPath && StoredOrigin.Of(FolderOf(stored)).Version is null;
-        return isCopy ? $"{run} --events none -o json > {PrintedCommand.Arguments(stored.Name)}" : run;
+        return isCopy
+            ? $"{run} --events none -o json > {PrintedCommand.Arguments(stored.Name)}"
+            : run + OutFlagOf(stored);
+    }
+
+    /// <summary>Returns the flag that moves the link to the latest run which the baseline's path uses.</summary>
+    private static string OutFlagOf(ComparedInput stored)
+    {
+        string[] parts = stored.Name.Split('/', '\\');
+        string root = string.Join('/', parts.Take(Array.LastIndexOf(parts, LatestLink.Name) - 1));
+        return root is "" or "results" ? "" : $" --out {PrintedCommand.Arguments(root)}";
     }
 
     private static string FolderOf(ComparedInput stored) => Path.GetDirectoryName(stored.ResultPath)!;

@@ -45,6 +45,22 @@ public sealed class BaselineVersionTests
         Assert.Equal(2, Compare(project, "baseline.json", "stale.yaml").Exit);
     }
 
+    [SlowFact]
+    public void The_printed_command_keeps_the_folder_of_a_baseline_that_is_the_latest_run()
+    {
+        const string Baseline = "recorded/stale/latest/result.json";
+        using StoredProject project = new("9cf8b0b0");
+        string folder = project.Site.PathOf("recorded");
+        Expect(1, ["run", project.Site.PathOf("stale.yaml"), "--seeds", "1..3", "--out", folder]);
+        project.Edit(Baseline, $"\"model_version\": {ModelVersion.Current}", "\"model_version\": 0");
+
+        Assert.Contains(
+            $"--out {folder}\n",
+            Compare(project, Baseline, "stale.yaml").Error,
+            StringComparison.Ordinal
+        );
+    }
+
     [Fact]
     public void Two_results_of_one_build_gate_each_other_and_those_of_two_builds_do_not()
     {
