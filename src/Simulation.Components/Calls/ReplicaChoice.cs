@@ -98,7 +98,7 @@ internal sealed class ReplicaChoice(
             : null;
     }
 
-    /// <summary>Records that a replica redirected a read. A primary does so if the read asks for a standby.</summary>
+    /// <summary>Records that a replica redirected a read that asks for a standby, as a primary does.</summary>
     public void OnReadRedirected(ProcessRef source) => _avoidedPrimary ??= IsLeading(source) ? source : null;
 
     /// <summary>

@@ -183,7 +183,7 @@ internal sealed class ReplicaSelector(
         {
             case RedirectCause.NotLeader:
                 call.NeedsLeader = true;
-                if (call.IsRead)
+                if (call is { IsRead: true, ReadConsistency.From: ReadFrom.Replica })
                 {
                     group.OnReadRedirected(source);
                 }

@@ -4,5 +4,5 @@ namespace Simulation.Results.Running;
 internal static class ModelVersion
 {
     /// <summary>Increase this number with every change that moves a fingerprint.</summary>
-    public const int Current = 7;
+    public const int Current = 8;
 }

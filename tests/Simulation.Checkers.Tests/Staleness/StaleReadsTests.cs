@@ -6,7 +6,7 @@ using Simulation.Testing;
 
 namespace Simulation.Checkers.Tests.Staleness;
 
-/// <summary>Tests reads of writes that got no reply. The linearizability checker is the independent judge.</summary>
+/// <summary>Tests reads of writes that got no reply. The linearizability checker confirms each result.</summary>
 public sealed class StaleReadsTests
 {
     private const string SeenWrite = "c1 write x=1 lost 0..; c2 read x=1 ok 2..3; c3 write x=2 ok 4..5; ";
