@@ -67,14 +67,14 @@ internal sealed class ClientRouting(ShardedStore store)
     {
         if (!ReferenceEquals(_latest.Map, map))
         {
-            _latest = (
-                map,
-                Enumerable.Range(0, map.PartitionCount).Select(map.OwnerOf).Distinct().Count() == 1
-            );
+            _latest = (map, HasOneShard(map));
         }
 
         return store.Plan.Routing != RoutingRule.Client && _latest.HasOneShard;
     }
+
+    private static bool HasOneShard(ShardMap map) =>
+        Enumerable.Range(0, map.PartitionCount).All(part => map.OwnerOf(part) == map.OwnerOf(0));
 
     private sealed class Directory(ShardedStore store, ShardMap map) : IShardDirectory
     {
