@@ -19,10 +19,9 @@ internal sealed record StaleRead(Operation Read, int Overwrite, SimDuration Age)
 internal sealed record StaleReadsResult(int Reads, int Unknown, IReadOnlyList<StaleRead> Stale);
 
 /// <summary>
-/// Finds stale reads from the client history alone. A read is stale if another write began after the write of
-/// its value completed, and was acknowledged before the read began. A write without a reply has completed once a read
-/// has returned it. This is a lower bound on the true staleness. A read of an absent key is attributed to the latest
-/// delete that it could have observed.
+/// Finds stale reads in a history. A read is stale if another write began after the write of its value completed, and
+/// was acknowledged before the read began. A write without a reply completes when a read first returns it. The result
+/// is a lower bound. A read of an absent key is attributed to the latest delete that it could have observed.
 /// </summary>
 /// <remarks>
 /// Source: Golab, Li and Shah, "Analyzing Consistency Properties for Fun and Profit", PODC 2011.
@@ -30,7 +29,7 @@ internal sealed record StaleReadsResult(int Reads, int Unknown, IReadOnlyList<St
 internal static class StaleReads
 {
     /// <summary>Checks all successful reads in O(n log n).</summary>
-    /// <param name="truth">Returns when the store accepted the writes without a reply, which only refines ages.</param>
+    /// <param name="truth">Returns the ground truth, if any. It can raise an age, but adds no stale read.</param>
     public static StaleReadsResult Find(History history, Func<GroundTruth?>? truth = null)
     {
         if (!history.Has(Functions.Read) && !history.Has(Functions.Get))
